@@ -81,15 +81,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         var loop = new ClusterMaintenance.Loop(this, state, commands, life, now, later);
         maintenance = new ClusterMaintenance(settings, ports, consensus, loop);
         var remembered = maintenance.restore();
-        remembered.ifPresent(this::replaceState);
+        remembered.ifPresent(this::install);
         consensus.restore(remembered.map(SnapshotContents::foundation), Configuration.founding(settings.members()));
-    }
-
-    private void replaceState(SnapshotContents contents) {
-        state.replace(contents.state());
-        commands.ledgerSkipped();
-        commands.presidencyOpened(contents.foundation().opened());
-        expirations.replaceAll(state.running(), now);
     }
 
     // ---- a turn
@@ -399,7 +392,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     @Override
     public void install(SnapshotContents contents) {
-        replaceState(contents);
+        state.replace(contents.state());
+        commands.ledgerSkipped();
+        commands.presidencyOpened(contents.foundation().opened());
+        expirations.replaceAll(state.running(), now);
     }
 
     private void answerConfirmed() {
@@ -411,7 +407,9 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             question.renewals().forEach(session -> expirations.renew(session, now));
             // A renewal may have waited for the outcome of its session's expiry. Then the answer must include that
             // outcome.
-            var through = question.renewals().isEmpty() ? confirmed.through() : consensus.delivery().last();
+            var applied = consensus.delivery().last();
+            boolean isLater = !question.renewals().isEmpty() && applied.isAbove(confirmed.through());
+            var through = isLater ? applied : confirmed.through();
             if (confirmed.ask().from().equals(settings.self())) {
                 reads.readPositionKnown(question.life(), question.number(), through);
             } else {
@@ -470,7 +468,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     NodeStatus status(int mailbox) {
-        boolean caughtUp = consensus.isPresiding() ? isOpen() : !consensus.delivery().last().isBelow(announced);
+        var known = consensus.delivery().isPaused() ? consensus.chosenThrough() : consensus.delivery().last();
+        boolean caughtUp = consensus.isPresiding() ? isOpen() : !known.isBelow(announced);
         return new NodeStatus(
                 settings.self(),
                 consensus.role(),

@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.Ballot;
@@ -38,14 +39,12 @@ public final class SnapshotCodec {
     private static final long MAGIC_OF_WRONG = 0x53594E4F44575247L;
     private static final int HEAD = 2 * Long.BYTES + Integer.BYTES + Long.BYTES + 2 * Integer.BYTES;
 
+    /** A state of more bytes in memory is measured before it is written. */
+    private static final long LARGE = 4L << 20;
+
     private SnapshotCodec() {}
 
     public static byte[] encode(SnapshotContents contents) {
-        return encode(contents, 0);
-    }
-
-    /** As {@link #encode(SnapshotContents)}; faster if the result has about {@code expected} bytes, or a few less. */
-    static byte[] encode(SnapshotContents contents, int expected) {
         var metadata = contents.foundation();
         var rules = new ArrayList<byte[]>();
         int head = HEAD + Integer.BYTES + (contents.difference().isPresent() ? 2 * Long.BYTES : 0);
@@ -54,9 +53,7 @@ public final class SnapshotCodec {
             rules.add(rule);
             head += Long.BYTES + Integer.BYTES + rule.length;
         }
-        // All in one array: another copy of a large state might not fit in the heap.
-        var out = new Writer(Math.max(head, expected)).skip(head);
-        byte[] bytes = contents.state().writeTo(out).skip(Integer.BYTES).bytes();
+        byte[] bytes = write(contents.state(), head, Integer.BYTES);
         var buffer = ByteBuffer.wrap(bytes)
                 .putLong(contents.difference().isPresent() ? MAGIC_OF_WRONG : MAGIC)
                 .putInt(VERSION);
@@ -73,6 +70,16 @@ public final class SnapshotCodec {
         int end = bytes.length - Integer.BYTES;
         buffer.putInt(end - head).putInt(end, checksum(bytes, end));
         return bytes;
+    }
+
+    /**
+     * Writes the state between so many other bytes, in one array: a copy might not fit in the heap, and a large array
+     * cannot grow without one. An int is enough for its size, since no state is larger than {@link StateMeter#MOST}.
+     */
+    private static byte[] write(CoordinationState state, int before, int after) {
+        boolean isLarge = state.memory().used() > LARGE;
+        var out = isLarge ? new Writer(before + state.writeTo(Writer.counting()).size() + after) : new Writer();
+        return state.writeTo(out.skip(before)).skip(after).bytes();
     }
 
     /**

@@ -5,8 +5,10 @@ import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -66,7 +68,7 @@ final class SnapshotService {
     private final long heartbeat;
     private Slot last = Slot.ZERO;
     private boolean busy;
-    private volatile int usualSize;
+    private Optional<List<Consumer<Snapshot>>> making = Optional.empty();
     private Optional<Long> failedAt = Optional.empty();
     private Optional<Kept> kept = Optional.empty();
     private Optional<SnapshotDownload> arrival = Optional.empty();
@@ -172,9 +174,11 @@ final class SnapshotService {
         if (isDue(settings.limits().ledger().slots() / 2) && mayTake(now)) {
             take(now);
         } else {
-            inBackground(
-                    whileStill(contents -> contents.state().writeTo(Writer.counting()).checksum()),
-                    checksum -> digested.accept(new StateDigest(slot, checksum)));
+            var contents = still();
+            inBackground(() -> contents.state().writeTo(Writer.counting()).checksum(), checksum -> {
+                digested.accept(new StateDigest(slot, checksum));
+                consensus.delivery().resume();
+            });
         }
     }
 
@@ -191,7 +195,7 @@ final class SnapshotService {
         // A mark must not wait for other decrees. The right state replaces this snapshot soon.
         Supplier<Optional<Snapshot>> made = needsMark()
                 ? () -> ports.journal().snapshot().map(stored -> marked(stored, mark))
-                : whileStill(contents -> Optional.of(encode(contents)));
+                : encodedNow();
         inBackground(() -> made.get().filter(this::keep).map(Snapshot::through), through -> {
             kept = through.map(slot -> new Kept(slot, Optional.empty(), mark.isPresent()));
             busy = kept.isPresent();
@@ -206,35 +210,47 @@ final class SnapshotService {
         return ports.journal().storeSnapshot(snapshot);
     }
 
-    private Snapshot marked(Snapshot stored, Optional<StateDigest> mark) {
+    private static Snapshot marked(Snapshot stored, Optional<StateDigest> mark) {
         var contents = SnapshotCodec.decode(stored.bytes());
         return encode(new SnapshotContents(contents.foundation(), contents.state(), mark));
     }
 
-    private Snapshot encode(SnapshotContents contents) {
-        byte[] bytes = SnapshotCodec.encode(contents, usualSize + usualSize / 8);
-        usualSize = bytes.length;
-        return new Snapshot(contents.through(), bytes);
+    private static Snapshot encode(SnapshotContents contents) {
+        return new Snapshot(contents.through(), SnapshotCodec.encode(contents));
     }
 
     /**
-     * Returns a task for a background thread, which reads the state as it is now. Until then, the loop delivers no
+     * Returns the state as it is now, for a background thread. Until {@link DecreeDelivery#resume}, the loop delivers no
      * decrees. It goes on voting, so the presidency does not depend on the size of the state.
      */
-    private <T> Supplier<T> whileStill(Function<SnapshotContents, T> reader) {
-        var delivery = consensus.delivery();
-        var contents = new SnapshotContents(consensus.metadata(), state.whole(), difference);
-        delivery.pause();
+    private SnapshotContents still() {
+        consensus.delivery().pause();
+        return new SnapshotContents(consensus.metadata(), state.whole(), difference);
+    }
+
+    private Supplier<Optional<Snapshot>> encodedNow() {
+        var contents = still();
         return () -> {
-            var read = reader.apply(contents);
-            loop.accept(delivery::resume);
-            return read;
+            var snapshot = encode(contents);
+            loop.accept(consensus.delivery()::resume); // to store it takes longer
+            return Optional.of(snapshot);
         };
     }
 
     /** Makes a snapshot of all delivered decrees and passes it to {@code wanted}. Does not store it. */
     void make(Consumer<Snapshot> wanted) {
-        inBackground(whileStill(this::encode), wanted);
+        if (making.isPresent()) {
+            making.get().add(wanted); // nothing was delivered since it began
+            return;
+        }
+        var all = new ArrayList<>(List.of(wanted));
+        making = Optional.of(all);
+        var contents = still();
+        inBackground(() -> encode(contents), snapshot -> {
+            making = Optional.empty();
+            all.forEach(one -> one.accept(snapshot));
+            consensus.delivery().resume();
+        });
     }
 
     /** Runs {@code work} in the background, then {@code then} on the loop. An exception ends the node. */

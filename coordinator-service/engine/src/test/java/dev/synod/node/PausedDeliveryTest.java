@@ -9,12 +9,14 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.NodeSettings.Ledger;
 import dev.synod.node.NodeSettings.Limits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -61,6 +63,42 @@ class PausedDeliveryTest {
         table.releaseBackground();
 
         assertThat(time(effect)).isGreaterThan(last);
+    }
+
+    /** Another node may have told the client of its session. */
+    @Test
+    void aPresidentDoesNotRenewASessionThatItHasNotApplied() {
+        table.holdBackground(president.status().self());
+        var published = Stream.generate(() -> publish(follower, session, CausalContext.EMPTY))
+                .limit(150)
+                .toList();
+        var open = new Command.OpenSession(new ProcessName("b"), Duration.ofHours(1), Map.of(), Optional.empty());
+        var opening = follower.submit(open, WITHIN);
+        time(published.getLast());
+        SessionId id = table.wait(opening) instanceof Answer.Done<Outcome> done
+                        && done.value() instanceof Outcome.SessionOpened(var opened)
+                ? opened.id()
+                : fail(opening.toString());
+
+        var renewed = president.renew(id, state -> state.session(id), WITHIN);
+        table.advance(Duration.ofSeconds(2));
+        table.releaseBackground();
+
+        assertThat(table.wait(renewed)).isInstanceOfSatisfying(
+                Answer.Done.class, answer -> assertThat((Optional<?>) answer.value()).isPresent());
+    }
+
+    @Test
+    void aFollowerThatOnlyWaitsIsReady() {
+        table.holdBackground(follower.status().self());
+        var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
+                .limit(150)
+                .toList();
+        time(published.getLast());
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(follower.status().appliedThrough()).isLessThan(follower.status().announced());
+        assertThat(follower.status().ready()).isTrue();
     }
 
     @Test

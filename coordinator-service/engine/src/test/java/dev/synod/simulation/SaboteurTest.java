@@ -63,8 +63,8 @@ class SaboteurTest {
      */
     private static long caughtAt(Saboteur saboteur) {
         return switch (saboteur) {
-            case ANSWERS_BEFORE_PERSISTING, FORGETS_KEYS, FORGETS_VOTES, REUSES_AN_ID, TWO_FACED -> 2;
-            case COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
+            case FORGETS_KEYS, FORGETS_VOTES, REUSES_AN_ID, TWO_FACED -> 2;
+            case ANSWERS_BEFORE_PERSISTING, COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, OBSERVERS_ASK_NOBODY -> 4;
             case ACCEPTS_BELOW_ITS_PROMISE -> 6;
             case SHOWS_TWO_HOLDERS -> 7;
@@ -77,7 +77,7 @@ class SaboteurTest {
             case TAKES_ASKED_FOR_PROMISED -> 74;
             case SENDS_ALL_AT_ONCE -> 78;
             case EXCLUDES_SLOW_SYNCS -> 251;
-            case FORGETS_AGES -> 264;
+            case FORGETS_AGES -> 216;
             case READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 320;
             default -> 1;
         };

@@ -123,7 +123,7 @@ public final class Machine implements Transport.Inbox {
 
         /** Some time later, unless this life has ended by then. */
         private void doBeside(Runnable work) {
-            world.queue().in(chance.around(BESIDE), () -> {
+            world.queue().in(chance.around(chance.pick(BESIDE, 20 * BESIDE)), () -> { // sometimes the machine is busy
                 if (life.equals(Optional.of(this))) {
                     work.run();
                     hazard.interrupted.ifPresentOrElse(crash -> die(crash.getMessage()), Machine.this::wake);
