@@ -130,7 +130,7 @@ class LauncherTest {
                 case "$*" in
                   *-version*) echo '    java.specification.version = 25' >&2 ;;
                   *" extract "*) touch "$last/synod-server-0.1.0.jar" ;;
-                  *-XX:AOTCacheOutput=*) for each; do case $each in -XX:AOT*) touch "${each#*=}" ;; esac; done ;;
+                  *-XX:AOTCacheOutput=*) for each; do case $each in -XX:AOT*) echo "$*" >"${each#*=}" ;; esac; done ;;
                   *) echo "java $*" ;;
                 esac
                 """);
@@ -140,6 +140,11 @@ class LauncherTest {
         var jar = application.resolve("synod-server-0.1.0.jar");
         assertThat(application.resolve("options")).content().contains("-XX:AOTCache=" + application, "\"" + jar + "\"");
         assertThat(target).isDirectoryNotContaining("glob:**application.*");
+        assertThat(application.resolve("classes.aot"))
+                .content()
+                .as("a cache that was made without the optimizing compiler halves the speed of a node")
+                .contains(" server ")
+                .doesNotContain("TieredStopAtLevel");
         assertThat(application.resolve("verbs")).content().contains("verbs.aot", "\"" + jar + "\"");
         assertThat(synod("server").said()).endsWith("@" + application.resolve("options") + " server\n");
         assertThat(synod("status").said()).endsWith("@" + application.resolve("verbs") + " status\n");
