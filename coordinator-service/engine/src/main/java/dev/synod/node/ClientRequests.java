@@ -71,6 +71,11 @@ final class ClientRequests {
         return full && answer.complete(new Answer.Overloaded<>());
     }
 
+    /** The size of the commands whose outcome is not known yet. */
+    long commandBytes() {
+        return commands.bytes();
+    }
+
     void submit(Command command, Instant at, Duration within, CompletableFuture<Answer<Outcome>> answer) {
         if (!isRefused(answer, 1)) {
             commands.submit(command, at, now + within.toNanos(), answer);
@@ -116,7 +121,7 @@ final class ClientRequests {
             Duration within,
             CompletableFuture<Answer<T>> answer) {
         long deadline = now + within.toNanos();
-        timeouts.at(deadline, () -> answer.complete(new Answer.NoQuorum<>()));
+        timeouts.limit(answer, deadline, () -> answer.complete(new Answer.NoQuorum<>()));
         return new PendingReads.PendingRead(renews, deadline, () -> answer(query, answer));
     }
 
@@ -132,13 +137,14 @@ final class ClientRequests {
             Duration within,
             CompletableFuture<Answer<Optional<T>>> answer) {
         if (!isRefused(answer, 1)) {
-            state.await(key, query, answer).ifPresent(timeOver -> timeouts.at(now + within.toNanos(), timeOver));
+            state.await(key, query, answer)
+                    .ifPresent(timeOver -> timeouts.limit(answer, now + within.toNanos(), timeOver));
         }
     }
 
     void awaitPosition(Position wanted, Duration within, CompletableFuture<Answer<Position>> answer) {
         if (!isRefused(answer, 1)) {
-            timeouts.at(now + within.toNanos(), state.awaitPosition(wanted, answer));
+            timeouts.limit(answer, now + within.toNanos(), state.awaitPosition(wanted, answer));
         }
     }
 }

@@ -152,7 +152,11 @@ final class PendingCommands {
             return;
         }
         add(new Pending(number, command, answer, validity, counters.commands().arrival(envelope.at())));
-        timeouts.at(deadline, () -> timeOut(number));
+        timeouts.limit(answer, deadline, () -> timeOut(number));
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     int size() {

@@ -1,6 +1,9 @@
 package dev.synod.node;
 
+import java.util.ArrayList;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * Runs actions at given times, as {@link NodeClock#nanos}. Actions with the same time run in the order in which they
@@ -8,7 +11,9 @@ import java.util.PriorityQueue;
  */
 final class Timeouts {
 
-    private record Alarm(long nanos, long order, Runnable action) implements Comparable<Alarm> {
+    private static final int FEWEST_TO_SWEEP = 256;
+
+    private record Alarm(long nanos, long order, Future<?> answer, Runnable action) implements Comparable<Alarm> {
 
         @Override
         public int compareTo(Alarm other) {
@@ -19,14 +24,30 @@ final class Timeouts {
     }
 
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>();
+    private final Future<?> never = new CompletableFuture<>();
     private long set;
+    private int sweepAt = FEWEST_TO_SWEEP;
 
     void at(long nanos, Runnable action) {
-        alarms.add(new Alarm(nanos, set++, action));
+        limit(never, nanos, action);
+    }
+
+    /**
+     * Ends a request at that time, or soon after it has its answer. Otherwise each request would keep its memory for
+     * all of its time limit, and then cost a turn.
+     */
+    void limit(Future<?> answer, long nanos, Runnable end) {
+        alarms.add(new Alarm(nanos, set++, answer, end));
     }
 
     void runDue(long now) {
-        while (!alarms.isEmpty() && alarms.element().nanos() - now <= 0) {
+        if (alarms.size() >= sweepAt) {
+            var answered = new ArrayList<Alarm>();
+            alarms.removeIf(alarm -> alarm.answer().isDone() && answered.add(alarm));
+            answered.forEach(alarm -> alarm.action().run());
+            sweepAt = FEWEST_TO_SWEEP + 2 * alarms.size();
+        }
+        while (!alarms.isEmpty() && (alarms.element().nanos() - now <= 0 || alarms.element().answer().isDone())) {
             alarms.remove().action().run();
         }
     }

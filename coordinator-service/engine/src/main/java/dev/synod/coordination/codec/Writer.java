@@ -150,7 +150,7 @@ public final class Writer {
 
     /** Returns the size and the CRC32C of the written bytes. Call this only on a {@link #counting} writer. */
     public long checksum() {
-        room(0);
+        count();
         return checksum(counted, checksum);
     }
 
@@ -171,11 +171,15 @@ public final class Writer {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
+    private void count() {
+        checksum.update(bytes, 0, length);
+        counted += length;
+        length = 0;
+    }
+
     private void room(int needed) {
-        if (isCounting) {
-            checksum.update(bytes, 0, length);
-            counted += length;
-            length = 0;
+        if (isCounting && bytes.length - length < needed) {
+            count();
         }
         if (bytes.length - length < needed) {
             // Large states grow by a quarter, because the old and the new array are in memory together. The length

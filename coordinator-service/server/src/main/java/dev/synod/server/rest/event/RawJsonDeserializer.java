@@ -33,7 +33,7 @@ public final class RawJsonDeserializer extends ValueDeserializer<Object> {
     public Object deserialize(JsonParser parser, DeserializationContext context) {
         var first = parser.currentToken();
         if (!first.isStructStart() && !first.isNumeric()) {
-            return context.readValue(parser, Object.class);
+            return first == JsonToken.VALUE_STRING ? parser.getString() : context.readValue(parser, Object.class);
         }
         var text = new StringWriter();
         try (var generator = context.tokenStreamFactory().createGenerator(ObjectWriteContext.empty(), text)) {
