@@ -55,6 +55,7 @@ final class ClusterMaintenance {
     private final MembershipChanges membership;
     private final PendingAdminRequests adminRequests = new PendingAdminRequests();
     private final SnapshotService snapshots;
+    private final SnapshotRequests snapshotRequests;
     private final VoterReports reports;
     private final MemoryLimit memory;
     private final SlowPresidency slowness;
@@ -77,6 +78,7 @@ final class ClusterMaintenance {
         var upgrade = new Upgrade(settings, observers, reports);
         membership = new MembershipChanges(settings, consensus, observers, upgrade, memory);
         snapshots = new SnapshotService(settings, ports, consensus, loop.state(), loop.later(), digests::computed);
+        snapshotRequests = new SnapshotRequests(snapshots, ports.clock());
         slowness = new SlowPresidency(settings, reports);
     }
 
@@ -120,6 +122,7 @@ final class ClusterMaintenance {
         observers.heartbeatDue(now);
         heedDifference();
         snapshots.heartbeatDue(now, node -> known(node, now));
+        snapshotRequests.serve();
         if (consensus.isPresiding()) {
             preside(now);
         } else {
@@ -377,6 +380,6 @@ final class ClusterMaintenance {
     void takeSnapshot(CompletableFuture<Snapshot> wanted) {
         obstacle().ifPresentOrElse(
                         reason -> wanted.completeExceptionally(new IllegalStateException(reason)),
-                        () -> snapshots.make(wanted::complete));
+                        () -> snapshotRequests.add(wanted));
     }
 }

@@ -3,8 +3,6 @@ package dev.synod.node;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
-import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.CommandEnvelope.EncodedCommand;
 import dev.synod.node.CommandQueue.Admitted;
 import dev.synod.node.PeerMessage.AskPosition;
@@ -21,7 +19,6 @@ import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The work of a node besides consensus, which {@link ConsensusDriver} does: the replicated state, client requests and
@@ -62,6 +58,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private long now;
     private long nextHeartbeat;
     private boolean isOwnTurn;
+    private boolean isCaughtUp;
 
     NodeCore(NodeSettings settings, NodePorts direct, Consumer<Runnable> later) {
         this.settings = settings;
@@ -118,6 +115,9 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         maintenance.endTurn();
         state.endTurn();
         reads.applied(consensus.delivery().last());
+        isCaughtUp = consensus.delivery().isPaused()
+                ? isCaughtUp && !consensus.chosenThrough().isBelow(announced)
+                : !consensus.delivery().last().isBelow(announced);
         long ended = ports.clock().nanos();
         timings.record(now, ended - now);
         return ended;
@@ -405,8 +405,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         for (var confirmed : readPositions.take(expirations::mustWait)) {
             var question = confirmed.ask().question();
             question.renewals().forEach(session -> expirations.renew(session, now));
-            // A renewal may have waited for the outcome of its session's expiry. Then the answer must include that
-            // outcome.
+            // A renewal may have waited for the outcome of its session's expiry. Then the answer must include it.
             var applied = consensus.delivery().last();
             boolean isLater = !question.renewals().isEmpty() && applied.isAbove(confirmed.through());
             var through = isLater ? applied : confirmed.through();
@@ -468,8 +467,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     NodeStatus status(int mailbox) {
-        var known = consensus.delivery().isPaused() ? consensus.chosenThrough() : consensus.delivery().last();
-        boolean caughtUp = consensus.isPresiding() ? isOpen() : !known.isBelow(announced);
+        boolean caughtUp = consensus.isPresiding() ? isOpen() : isCaughtUp;
         return new NodeStatus(
                 settings.self(),
                 consensus.role(),

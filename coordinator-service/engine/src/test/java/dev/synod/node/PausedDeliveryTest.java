@@ -102,6 +102,42 @@ class PausedDeliveryTest {
     }
 
     @Test
+    void aFollowerThatWaitsWhileItCatchesUpIsNotReady() {
+        var id = follower.status().self();
+        table.holdBackground(id);
+        var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
+                .limit(150)
+                .toList();
+        time(published.getLast());
+        time(publish(president, session, CausalContext.EMPTY));
+        table.kill(id);
+        table.start(id);
+        table.advance(Duration.ofSeconds(2));
+
+        var status = table.node(id.number()).status();
+        assertThat(status.appliedThrough()).isLessThan(status.announced());
+        assertThat(status.ready()).isFalse();
+    }
+
+    @Test
+    void clientsThatAlwaysWantSnapshotsDoNotKeepAPresidentFromWriting() {
+        table.holdBackground();
+        var first = president.snapshot();
+        table.advance(Duration.ofMillis(200));
+        table.releaseBackground();
+        table.wait(first);
+
+        table.holdBackground();
+        var second = president.snapshot();
+        var published = publish(president, session, CausalContext.EMPTY);
+        table.advance(Duration.ofMillis(100));
+
+        assertThat(published).isDone();
+        table.releaseBackground();
+        assertThat(table.wait(second).through()).isGreaterThan(first.join().through());
+    }
+
+    @Test
     void aPresidentStaysPresidentAndAnswersLater() {
         table.holdBackground();
         var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
