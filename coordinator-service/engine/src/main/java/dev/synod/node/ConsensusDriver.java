@@ -60,7 +60,7 @@ final class ConsensusDriver {
     private final NodePorts ports;
     private final NodeId self;
     private final long heartbeat;
-    private final long patience;
+    private final Patience patience;
     private final PaxosNode paxos;
     private final Listener listener;
     private final NodeCounters counters;
@@ -86,15 +86,15 @@ final class ConsensusDriver {
         this.counters = counters;
         self = settings.self();
         heartbeat = settings.heartbeat().toNanos();
-        patience = settings.patience().toNanos();
         var limits = settings.limits();
         paxos = new PaxosNode(self, ports.journal().disk(), limits.inFlight(), limits.messages(), ports.trace());
         right = new VotingRight(self, ports.journal(), paxos, settings.level());
         delivery = new DecreeDelivery(listener, right, ports.clock(), counters.commands());
         now = ports.clock().nanos();
-        speed = new DiskSpeed(patience, counters, now);
+        patience = new Patience(settings, ports.random(), now);
+        speed = new DiskSpeed(patience.usual(), counters, now);
         // A single node need not wait. With peers, there may already be a president.
-        patienceEnds = settings.members().size() == 1 ? now : now + heartbeat + ports.random().below(patience);
+        patienceEnds = settings.members().size() == 1 ? now : patience.after(now + heartbeat);
     }
 
     /** Restores the node from its snapshot and journal, and delivers the decrees that are known to be chosen. */
@@ -147,7 +147,7 @@ final class ConsensusDriver {
             sent.accept(paxos.beat());
         }
         perform(effects);
-        if (presiding && now - confirmedAt > patience) {
+        if (presiding && now - confirmedAt > patience.current(now)) {
             perform(paxos.onQuorumSilent());
         }
     }
@@ -185,8 +185,7 @@ final class ConsensusDriver {
 
     /** Nanoseconds since this node heard of the president; on the president, since a quorum confirmed it. */
     long silence() {
-        long heard = presiding ? confirmedAt : heardAt.orElse(now - LONG_AGO * patience);
-        return Math.max(0, now - heard);
+        return Math.max(0, now - (presiding ? confirmedAt : heardAt.orElse(now - LONG_AGO * patience.usual())));
     }
 
     /** Sends chosen decrees from {@code first} on to a reader. Returns the slot to continue with. */
@@ -240,7 +239,7 @@ final class ConsensusDriver {
 
     void checkPatience() {
         if (!presiding && !diskFull && right.mayPreside() && patienceEnds - now <= 0) {
-            patienceEnds = now + patience / 2 + ports.random().below(patience);
+            patienceEnds = patience.after(now + patience.usual() / 2);
             perform(paxos.onPatienceOver());
         }
     }
@@ -258,6 +257,7 @@ final class ConsensusDriver {
                 case SendEarly early -> ports.transport().send(early.to(), new Consensus(early.message()));
                 case Persist written -> {
                     ports.journal().append(written);
+                    patience.appended(written, now);
                     unsynced |= written.binding();
                 }
                 case Send send -> unsentMessages.add(send);
@@ -270,7 +270,7 @@ final class ConsensusDriver {
                 }
                 case PresidentHeard heard -> {
                     heardAt = heard.ballot().node().equals(self) ? heardAt : Optional.of(now);
-                    patienceEnds = now + patience + ports.random().below(patience);
+                    patienceEnds = patience.after(now + patience.current(now));
                 }
             }
         }
@@ -287,7 +287,7 @@ final class ConsensusDriver {
             presiding = !presiding;
             confirmedAt = now;
             if (!presiding) {
-                patienceEnds = now + patience + ports.random().below(patience);
+                patienceEnds = patience.after(now + patience.usual());
                 listener.steppedDown();
             }
         }
@@ -459,8 +459,7 @@ final class ConsensusDriver {
 
     /** Returns the decrees from {@code first} to the last delivered one. Any thread may read the list. */
     List<Decree> ledger(Slot first) {
-        var known = paxos.ledger(first);
-        return known.subList(0, (int) (delivery.last().number() - first.before().number()));
+        return paxos.ledger(first).subList(0, (int) (delivery.last().number() - first.before().number()));
     }
 
     Slot chosenThrough() {
@@ -491,7 +490,7 @@ final class ConsensusDriver {
     /** Whether this node recently heard a president, or a quorum confirmed this node as president. */
     boolean isConnected() {
         // Observers get news through other nodes, which do not pass it on at once.
-        return isConnected(paxos.isVoter() ? patience : OBSERVERS_PATIENCES * patience);
+        return isConnected(paxos.isVoter() ? patience.usual() : OBSERVERS_PATIENCES * patience.usual());
     }
 
     boolean isConnected(long nanos) {

@@ -1,7 +1,6 @@
 package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
@@ -16,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Many large commands at once: no message about them may be larger than the transport takes. */
@@ -54,6 +54,43 @@ class LargeCommandsTest {
         var follower = table.others(table.president()).getFirst();
 
         assertDoneOrRefused(publishedThrough(follower, session));
+    }
+
+    /** The heartbeats then wait for a second behind what is in flight. */
+    @Test
+    void doNotEndThePresidencyIfTheyTakeLongerThanThePatience() {
+        var session = table.openSession();
+        var president = table.president();
+        var ballot = president.status().ballot();
+        table.others(president).forEach(node -> table.narrow(node.status().self(), 6_000_000));
+
+        var answers = Stream.generate(() -> president.submit(publish(session, 4), WITHIN)).limit(8).toList();
+        answers.forEach(table::wait);
+
+        assertThat(table.all()).allMatch(node -> node.status().ballot().equals(ballot));
+        assertThat(answers).allMatch(answer -> answer.join() instanceof Answer.Done);
+    }
+
+    @Test
+    void delayTheSuccessorOfASilentPresidentOnlyForAWhile() {
+        var session = table.openSession();
+        assertThat(millisUntilSucceeded(session, Duration.ZERO)).isBetween(1_100L, 2_000L);
+        assertThat(millisUntilSucceeded(session, Duration.ofSeconds(5))).isLessThan(1_000);
+    }
+
+    /** Publishes a megabyte, and silences the president some time later. */
+    private long millisUntilSucceeded(SessionId session, Duration later) {
+        var president = table.president();
+        table.wait(president.submit(publish(session, 4), WITHIN));
+        table.advance(later.plusMillis(50));
+        table.silence(president.status().self());
+        var answer = table.others(president).getFirst().submit(small(), WITHIN);
+        long millis = 0;
+        for (; !answer.isDone(); millis++) {
+            table.advance(Duration.ofMillis(1));
+        }
+        table.letSpeak(president.status().self());
+        return millis;
     }
 
     /** At most 16 MiB of commands wait in a node; it refuses the others at once. */
