@@ -81,11 +81,10 @@
     <error-prone.tests>-proc:full</error-prone.tests>
     <cloudevents.version>4.0.1</cloudevents.version>
     <archunit.version>1.5.0</archunit.version>
-    <!-- Peer transport: the generator 1.83.1 is the newest with a linux-x86_64 binary; its code runs on grpc 1.84. -->
+    <!-- The messages between nodes. -->
     <protobuf-maven-plugin.version>3.10.2</protobuf-maven-plugin.version>
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
-    <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
     <!-- The command line. -->
     <picocli.version>4.7.7</picocli.version>
     <!-- The API's page: makes it, and shows it. -->

@@ -315,6 +315,7 @@ final class ConsensusDriver {
     }
 
     private boolean sync() {
+        ports.transport().flush();
         long begun = ports.clock().nanos();
         if (diskFull && begun - triedAt < heartbeat) {
             return false; // try only once per heartbeat interval

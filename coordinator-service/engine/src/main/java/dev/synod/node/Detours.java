@@ -161,6 +161,11 @@ final class Detours implements Transport {
     }
 
     @Override
+    public void flush() {
+        direct.flush();
+    }
+
+    @Override
     public void connectTo(SortedMap<NodeId, String> nodes) {
         direct.connectTo(nodes);
     }

@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,12 +28,18 @@ import java.util.function.Function;
  *
  * <p>Futures complete inside a turn. So their callbacks must be short and must not block.
  *
- * <p>While the loop sleeps, the thread that brings small messages from peers runs the turn, and a local read runs in
- * the thread that asks. Two changes of thread would cost more.
+ * <p>While the loop sleeps, the thread of the transport runs short turns, and a local read runs in the thread that
+ * asks. Two changes of thread would cost more.
  */
 public final class Node implements Coordinator, Transport.Inbox {
 
-    private static final long STATUS_EVERY = Duration.ofMillis(10).toNanos();
+    private static final long STATUS_EVERY = Duration.ofMillis(100).toNanos();
+
+    /** How long {@link #status} waits for the end of a turn. Then it returns an older status. */
+    private static final long STATUS_WAIT_MILLIS = 10;
+
+    /** With more bytes of messages or commands, the thread of the transport has enough to do. */
+    private static final long FEW_BYTES = 256 << 10;
 
     /** If a sync took longer lately, only the loop's own thread may wait for the next. */
     private static final long QUICK = Duration.ofMillis(100).toNanos();
@@ -57,6 +66,14 @@ public final class Node implements Coordinator, Transport.Inbox {
     /** When the loop wakes up by itself, as {@link NodeClock#nanos}. */
     private volatile long wakesAt;
 
+    /** Asks another thread than the loop's for a turn; empty if there is none. */
+    private volatile Optional<Runnable> sharedTurn = Optional.empty();
+
+    private final AtomicBoolean isTurnAsked = new AtomicBoolean();
+
+    /** Whether the next turn will probably be short, as far as the last one can tell. */
+    private volatile boolean isQuick;
+
     private long statusFrom;
     private volatile NodeStatus status;
 
@@ -82,6 +99,8 @@ public final class Node implements Coordinator, Transport.Inbox {
             core.beginTurn();
             mailbox.drain();
             long ended = core.endTurn();
+            isQuick = core.counters().longestSync().number() <= QUICK
+                    && core.clients().commandBytes() <= FEW_BYTES;
             isStatusOld = true;
             if (ended - statusFrom >= STATUS_EVERY) {
                 updateStatus(); // for those who ask while a later turn takes long
@@ -190,13 +209,13 @@ public final class Node implements Coordinator, Transport.Inbox {
 
     private <T> CompletableFuture<Answer<T>> ask(
             CompletableFuture<Answer<T>> answer, Consumer<CompletableFuture<Answer<T>>> input) {
-        mailbox.put(() -> input.accept(answer), () -> answer.complete(new Answer.Overloaded<>()));
+        put(() -> input.accept(answer), () -> answer.complete(new Answer.Overloaded<>()));
         return answer;
     }
 
     @Override
     public NodeStatus status() {
-        if (working.tryLock()) {
+        if (awaitEndOfTurn()) {
             try {
                 if (isWhole && isStatusOld) {
                     updateStatus();
@@ -206,6 +225,16 @@ public final class Node implements Coordinator, Transport.Inbox {
             }
         }
         return status;
+    }
+
+    /** Takes the lock, unless that takes long. */
+    private boolean awaitEndOfTurn() {
+        try {
+            return working.tryLock(STATUS_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** The counters of this node since its start. */
@@ -245,17 +274,12 @@ public final class Node implements Coordinator, Transport.Inbox {
 
     @Override
     public void received(NodeId from, PeerMessage message) {
-        if (add(from, message, MessageSize.of(message))) {
-            mailbox.wake();
-        }
-    }
-
-    private boolean add(NodeId from, PeerMessage message, long size) {
+        long size = MessageSize.of(message);
         if (!limits.hasRoom(unread.get(), size)) {
-            return false; // for Paxos this is a lost message
+            return; // for Paxos this is a lost message
         }
         unread.addAndGet(size);
-        return mailbox.add(
+        put(
                 () -> {
                     unread.addAndGet(-size);
                     core.received(from, message);
@@ -263,28 +287,51 @@ public final class Node implements Coordinator, Transport.Inbox {
                 () -> unread.addAndGet(-size)); // lost as well
     }
 
-    @Override
-    public void received(NodeId from, List<PeerMessage> messages) {
-        boolean isNew = false;
-        boolean isQuick = !isJournalRemote && mailbox.size() == 0;
-        for (var message : messages) {
-            long size = MessageSize.of(message);
-            isNew |= add(from, message, size);
-            // What a peer forwards is proposed: then this thread should send it on while the loop syncs.
-            isQuick &= message instanceof PeerMessage.Consensus && size <= MessageLimits.SMALL;
+    /** As {@link Mailbox#put}, for the frequent inputs. */
+    private void put(Runnable work, Runnable refused) {
+        // A loop that is awake looks into its mailbox before it sleeps.
+        if (mailbox.add(work, refused) && mailbox.isLoopAsleep()) {
+            askForTurn();
         }
-        if (isNew && !(isQuick && turnHere())) {
+    }
+
+    private void askForTurn() {
+        var shared = sharedTurn;
+        if (shared.isEmpty() || !isNextTurnShort()) {
             mailbox.wake();
+        } else if (isTurnAsked.compareAndSet(false, true)) {
+            shared.get().run();
         }
+    }
+
+    private boolean isNextTurnShort() {
+        return isQuick && unread.get() <= FEW_BYTES;
+    }
+
+    /**
+     * Lets another thread run short turns while the loop sleeps.
+     *
+     * @param turn calls {@link #turn}
+     */
+    void shareTurns(Executor thread, Runnable turn) {
+        Runnable task = () -> {
+            boolean maySleep = mailbox.size() == 0 || turnHere(turn);
+            isTurnAsked.set(false);
+            if (!maySleep) {
+                mailbox.wake();
+            } else if (mailbox.size() > 0) {
+                askForTurn();
+            }
+        };
+        sharedTurn = isJournalRemote ? Optional.empty() : Optional.of(() -> thread.execute(task));
     }
 
     /**
      * Runs a turn in the calling thread if the loop sleeps: two changes of thread take longer than most turns. Returns
      * whether the loop may go on sleeping.
      */
-    private boolean turnHere() {
-        boolean isDiskQuick = core.counters().longestSync().number() <= QUICK;
-        if (!isDiskQuick || !mailbox.isLoopAsleep() || !working.tryLock()) {
+    private boolean turnHere(Runnable turn) {
+        if (!isNextTurnShort() || !mailbox.isLoopAsleep() || !working.tryLock()) {
             return false;
         }
         try {
@@ -294,8 +341,8 @@ public final class Node implements Coordinator, Transport.Inbox {
             if (!mailbox.isLoopAsleep()) {
                 return false; // it has woken up since, and reads from the state when it is due
             }
-            turn();
-            return dueNanos() - wakesAt >= 0;
+            turn.run();
+            return core.dueNanos() - wakesAt >= 0;
         } catch (RuntimeException | Error failed) {
             failure = () -> { // ends the loop
                 throw failed;

@@ -2,7 +2,9 @@ package dev.synod.node;
 
 import dev.synod.node.metrics.LoopTimings;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -15,6 +17,8 @@ public final class NodeLoop implements AutoCloseable {
     private final Node node;
     private final Thread thread;
     private final Consumer<Throwable> ended;
+    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private final LoopTimings cpu = new LoopTimings(System.nanoTime());
     private volatile boolean closing;
     private volatile long mostCpu;
 
@@ -23,6 +27,14 @@ public final class NodeLoop implements AutoCloseable {
         this.node = node;
         this.ended = ended;
         thread = Thread.ofPlatform().name("synod-node").unstarted(this::run);
+    }
+
+    /**
+     * Lets the thread of the transport run short turns. Then a message is read, handled and answered in one thread. If
+     * that thread is busy or has ended, inputs wait at most until the next heartbeat.
+     */
+    public void shareTurnsWith(Executor transport) {
+        node.shareTurns(transport, this::turn);
     }
 
     public void start() {
@@ -43,21 +55,24 @@ public final class NodeLoop implements AutoCloseable {
 
     private void run() {
         try {
-            var threads = ManagementFactory.getThreadMXBean();
-            var cpu = new LoopTimings(System.nanoTime());
-            long before = threads.getCurrentThreadCpuTime();
             while (!closing) {
-                node.turn();
-                long after = threads.getCurrentThreadCpuTime();
-                cpu.record(System.nanoTime(), after - before);
-                before = after;
-                mostCpu = cpu.longestNanos();
+                turn();
                 node.sleep();
             }
         } catch (Throwable cause) {
             ended.accept(cause);
         } finally {
             node.end();
+        }
+    }
+
+    private void turn() {
+        long before = threads.getCurrentThreadCpuTime();
+        node.turn();
+        long used = threads.getCurrentThreadCpuTime() - before;
+        synchronized (cpu) {
+            cpu.record(System.nanoTime(), used);
+            mostCpu = cpu.longestNanos();
         }
     }
 

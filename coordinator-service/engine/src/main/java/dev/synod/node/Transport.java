@@ -1,7 +1,6 @@
 package dev.synod.node;
 
 import dev.synod.paxos.NodeId;
-import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -16,6 +15,11 @@ public interface Transport {
      * node opened. Drops the message if there is neither.
      */
     void send(NodeId to, PeerMessage message);
+
+    /** Says that the caller now waits for its disk, so the messages so far should not wait for further ones. */
+    default void flush() {
+        // Only implementations that gather messages need it.
+    }
 
     /**
      * Keeps connections to these nodes from now on, and closes those to others. Addresses are {@code host:port}.
@@ -50,11 +54,6 @@ public interface Transport {
     interface Inbox {
 
         void received(NodeId from, PeerMessage message);
-
-        /** As above, for messages that arrived together. The calling thread may do the work that they cause. */
-        default void received(NodeId from, List<PeerMessage> messages) {
-            messages.forEach(message -> received(from, message));
-        }
 
         /** The connection to a peer was lost. The peer may still be alive. */
         void connectionLost(NodeId peer);

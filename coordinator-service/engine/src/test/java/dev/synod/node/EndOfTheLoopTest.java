@@ -9,7 +9,6 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -59,12 +58,13 @@ class EndOfTheLoopTest {
                 hasEnded.complete(endsSoon(Thread.ofPlatform().start(loop::close)));
             }
         };
+        loop.shareTurnsWith(Runnable::run);
         loop.start();
 
         var message = new PeerMessage.Consensus(new Message.Prepare(new Ballot(1, PEER), new Slot(1)));
         while (!hasEnded.isDone() && !Thread.currentThread().isInterrupted()) {
             if (clock.loop.getState() == Thread.State.TIMED_WAITING) { // then this thread runs the turn
-                node.received(PEER, List.of(message));
+                node.received(PEER, message);
             }
             LockSupport.parkNanos(100_000);
         }

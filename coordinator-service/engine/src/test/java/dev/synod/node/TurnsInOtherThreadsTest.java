@@ -62,7 +62,7 @@ class TurnsInOtherThreadsTest {
             Transport transport = (to, message) -> {
                 var receiver = nodes.get(to);
                 if (receiver != null) {
-                    receiver.received(self, List.of(message));
+                    receiver.received(self, message);
                 }
             };
             Executor background = work -> Thread.ofVirtual().start(work);
@@ -71,6 +71,7 @@ class TurnsInOtherThreadsTest {
             var node = new Node(settings, new NodePorts(journal, transport, CLOCK, random, background));
             nodes.put(self, node);
             loops.add(new NodeLoop(node, ended));
+            loops.getLast().shareTurnsWith(Runnable::run);
         }
         loops.forEach(NodeLoop::start);
     }
@@ -127,7 +128,7 @@ class TurnsInOtherThreadsTest {
             LockSupport.parkNanos(1_000_000); // if the loop does not sleep, it runs the turn itself
             // Its promise must be written.
             var prepare = new Message.Prepare(new Ballot(round, new NodeId(2)), new Slot(1));
-            nodes.firstEntry().getValue().received(new NodeId(2), List.of(new PeerMessage.Consensus(prepare)));
+            nodes.firstEntry().getValue().received(new NodeId(2), new PeerMessage.Consensus(prepare));
         }
 
         assertThat(reason.join()).hasMessage("the disk is gone");

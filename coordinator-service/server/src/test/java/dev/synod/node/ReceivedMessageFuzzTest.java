@@ -3,12 +3,13 @@ package dev.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
-import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.StateMeter;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.fuzz.FuzzTarget;
+import dev.synod.node.PeerMessage;
 import dev.synod.node.PeerMessage.RequestId;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
@@ -20,7 +21,6 @@ import dev.synod.paxos.Slot;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
 import dev.synod.server.transport.wire.WireReader;
-import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ final class ReceivedMessageFuzzTest extends FuzzTarget {
     @Override
     protected Verdict read(byte[] input) {
         var verdict = Verdict.REFUSED;
-        var parcel = PARCELS.parse(new ByteArrayInputStream(input));
+        var parcel = PARCELS.parse(input);
         Optional<Table> met = Optional.empty();
         for (var wire : parcel.map(Wire.Parcel::getMessagesList).orElse(List.of())) {
             PeerMessage message;

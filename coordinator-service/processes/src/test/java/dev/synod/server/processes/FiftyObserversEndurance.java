@@ -23,7 +23,7 @@ import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
-import dev.synod.server.transport.GrpcTransport;
+import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.PeerAddress;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.wiring.MachineClock;
@@ -61,7 +61,7 @@ class FiftyObserversEndurance {
     private final Path directory = ClusterOfProcesses.emptied(Path.of("target", "processes", "observers"));
     private int named;
 
-    private record Member(Node node, NodeLoop loop, GrpcTransport transport, List<Long> threads) {}
+    private record Member(Node node, NodeLoop loop, TcpTransport transport, List<Long> threads) {}
 
     @Test
     @Timeout(900)
@@ -112,7 +112,7 @@ class FiftyObserversEndurance {
         boolean voter = voters.containsKey(self);
         var address = voters.getOrDefault(self, "127.0.0.1:" + Ports.free());
         var before = threads();
-        var transport = new GrpcTransport(new TransportSettings(
+        var transport = new TcpTransport(new TransportSettings(
                 "observers",
                 self,
                 voter ? TransportSettings.Role.MEMBER : TransportSettings.Role.OBSERVER,

@@ -8,7 +8,6 @@ import ch.qos.logback.core.recovery.ResilientOutputStreamBase;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.util.FileSize;
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,10 +133,19 @@ final class AuditFile implements AutoCloseable {
 
         private void deleteOld() {
             var remover = getTimeBasedFileNamingAndTriggeringPolicy().getArchiveRemover();
-            try {
-                Uninterruptibles.getUninterruptibly(remover.cleanAsynchronously(Instant.now()));
-            } catch (ExecutionException failed) {
-                addError("cannot delete old files", failed);
+            var deleted = remover.cleanAsynchronously(Instant.now());
+            boolean isInterrupted = false; // Logback interrupts its writer when it stops, and then writes the rest
+            do {
+                try {
+                    deleted.get();
+                } catch (InterruptedException stopping) {
+                    isInterrupted = true;
+                } catch (ExecutionException failed) {
+                    addError("cannot delete old files", failed);
+                }
+            } while (!deleted.isDone());
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }

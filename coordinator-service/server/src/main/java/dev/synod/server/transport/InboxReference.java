@@ -3,7 +3,6 @@ package dev.synod.server.transport;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
 import dev.synod.paxos.NodeId;
-import java.util.List;
 import java.util.Optional;
 
 /** Passes messages to the node's inbox while the transport is open, and drops them afterwards. */
@@ -22,11 +21,6 @@ final class InboxReference implements Transport.Inbox {
     @Override
     public void received(NodeId from, PeerMessage message) {
         inbox.ifPresent(open -> open.received(from, message));
-    }
-
-    @Override
-    public void received(NodeId from, List<PeerMessage> messages) {
-        inbox.ifPresent(open -> open.received(from, messages));
     }
 
     @Override

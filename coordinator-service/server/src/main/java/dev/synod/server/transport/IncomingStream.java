@@ -4,80 +4,75 @@ import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.Status;
-import io.netty.util.concurrent.ScheduledFuture;
+import dev.synod.server.transport.wire.WireReader;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One stream that another node opened to this one. {@link PeerServer} checks its greeting; then it brings messages.
  * This node can answer over the same stream. Everything except {@link #send} runs on the event loop.
  */
-final class IncomingStream extends ServerCall.Listener<Optional<Wire.Parcel>> implements MessageSender.Way {
+final class IncomingStream extends FrameStream {
 
-    /** Messages that gRPC may read ahead. They only go to the inbox, which never blocks. */
-    private static final int AHEAD = 8;
+    private static final WireReader<Wire.Parcel> PARCELS = new WireReader<>(Wire.Parcel.parser());
 
     private final TransportContext transport;
     private final PeerServer peerServer;
-    private final ServerCall<Optional<Wire.Parcel>, Wire.Welcome> call;
-    private ScheduledFuture<?> timer;
     private Optional<NodeId> from = Optional.empty();
     private volatile Optional<MessageSender> sender = Optional.empty();
     private volatile NodeRelease release = NodeRelease.THIS;
     private boolean isObserver;
-    private boolean spoke;
-    private boolean over;
+    private boolean hasPreface;
 
-    IncomingStream(
-            TransportContext transport, PeerServer peerServer, ServerCall<Optional<Wire.Parcel>, Wire.Welcome> call) {
+    IncomingStream(TransportContext transport, PeerServer peerServer) {
+        super(transport.loop());
         this.transport = transport;
         this.peerServer = peerServer;
-        this.call = call;
-        this.timer = transport.loop().schedule(this::giveUp, TransportContext.SILENCE.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    /** Requests the greeting. */
-    void begin() {
-        call.request(1);
     }
 
     @Override
-    public void onMessage(Optional<Wire.Parcel> parcel) {
-        if (over) {
-            return;
-        }
-        if (from.isPresent()) {
-            var messages = parcel.map(Wire.Parcel::getMessagesList);
-            if (isObserver) {
-                transport.intake().takeQuestions(from.get(), messages);
-            } else {
-                transport.intake().take(from.get(), messages);
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> unused) {
+        if (!hasPreface && isOpen()) {
+            if (in.readableBytes() < Integer.BYTES) {
+                return;
             }
-            call.request(1);
+            hasPreface = in.readInt() == PREFACE;
+            if (!hasPreface) {
+                disconnect(); // a browser or a port scanner, which is not worth a line in the log
+            }
+        }
+        super.decode(context, in, unused);
+    }
+
+    @Override
+    void received(byte[] frame) {
+        var parcel = PARCELS.parse(frame);
+        if (from.isEmpty()) {
+            peerServer.greeted(this, parcel);
+        } else if (isObserver) {
+            transport.intake().takeQuestions(from.get(), parcel.map(Wire.Parcel::getMessagesList));
         } else {
-            peerServer.greeted(this, call, parcel);
+            transport.intake().take(from.get(), parcel.map(Wire.Parcel::getMessagesList));
         }
     }
 
-    /** Accepts the stream, and starts to read messages. */
-    void welcome(NodeId peer, Wire.Greeting greeting) {
+    /** Accepts the stream. {@link #welcome} then tells the peer. */
+    void accept(NodeId peer, Wire.Greeting greeting) {
         from = Optional.of(peer);
         isObserver = greeting.getRole() == Wire.Role.OBSERVER;
         release = new NodeRelease(
                 Handshake.printable(greeting.getRelease().getName()), greeting.getRelease().getLevel());
-        timer.cancel(false);
-        long every = TransportContext.SIGN_OF_LIFE.toNanos();
-        timer = transport.loop().scheduleAtFixedRate(this::showLife, every, every, TimeUnit.NANOSECONDS);
-        call.sendHeaders(new Metadata());
-        call.sendMessage(Wire.Welcome.getDefaultInstance());
-        call.request(AHEAD);
+        accept();
     }
 
-    /** After the welcome, if the peer reads answers on this stream. */
+    void welcome() {
+        write(Wire.Welcome.getDefaultInstance());
+    }
+
+    /** If the peer reads answers on this stream. */
     void answerBy(MessageSender opened) {
         opened.open(this);
         sender = Optional.of(opened);
@@ -91,19 +86,18 @@ final class IncomingStream extends ServerCall.Listener<Optional<Wire.Parcel>> im
     }
 
     @Override
-    public boolean isReady() {
-        return !over && call.isReady();
-    }
-
-    @Override
     public void send(List<Wire.PeerMessage> messages) {
-        spoke = true;
-        call.sendMessage(Wire.Welcome.newBuilder().addAllMessages(messages).build());
+        write(Wire.Welcome.newBuilder().addAllMessages(messages).build());
     }
 
     @Override
-    public void onReady() {
-        sender.ifPresent(MessageSender::deliver);
+    FrameBudget budget() {
+        return isObserver ? transport.ofObservers() : transport.ofMembers();
+    }
+
+    @Override
+    void writable() {
+        sender.ifPresent(MessageSender::deliverSoon);
     }
 
     /** The release of the node that opened the stream. */
@@ -111,66 +105,32 @@ final class IncomingStream extends ServerCall.Listener<Optional<Wire.Parcel>> im
         return release;
     }
 
-    /** Refuses a node, and tells it which feature level it needs. */
-    void refuseRelease(String sentence, int level) {
-        var trailers = new Metadata();
-        trailers.put(TransportContext.LEVEL, Integer.toString(level));
-        close(Status.FAILED_PRECONDITION.withDescription(sentence), trailers);
-    }
-
-    /** Ends the stream without telling the inbox. */
-    void close(Status status) {
-        close(status, new Metadata());
-    }
-
-    private void close(Status status, Metadata trailers) {
-        if (!over) {
-            over = true;
-            timer.cancel(false);
-            sender.ifPresent(MessageSender::close);
-            call.close(status, trailers);
-            peerServer.over();
-        }
-    }
-
-    @Override
-    public void onHalfClose() {
-        end(Status.OK);
-    }
-
-    @Override
-    public void onCancel() {
-        end(Status.CANCELLED);
-    }
-
-    boolean isOpen() {
-        return !over;
+    /** The caller's address without the port, which differs for each attempt. */
+    String host() {
+        return channel().remoteAddress() instanceof InetSocketAddress internet
+                ? internet.getAddress().getHostAddress()
+                : "unknown";
     }
 
     /** Asks the sender to open a new stream, which then replaces this one. */
     void renew() {
-        if (!over) {
-            call.sendMessage(Wire.Welcome.newBuilder().setRenewed(true).build());
+        if (isOpen()) {
+            write(Wire.Welcome.newBuilder().setRenewed(true).build());
         }
     }
 
-    /** Ends the stream, and tells the inbox if the stream was accepted. */
-    void end(Status status) {
-        if (!over) {
-            close(status);
-            from.ifPresent(peer -> peerServer.ended(peer, this));
+    /** The caller gets some time to close the connection. If this end did, a reset could overtake the farewell. */
+    @Override
+    void end(Wire.Farewell farewell) {
+        if (!isOpen()) {
+            return;
         }
-    }
-
-    /** Sends a sign of life, unless another message has shown already that this node lives. */
-    private void showLife() {
-        if (!spoke && call.isReady()) {
-            call.sendMessage(Wire.Welcome.getDefaultInstance());
+        stopReading();
+        sender.ifPresent(MessageSender::close);
+        from.ifPresent(peer -> peerServer.ended(peer, this));
+        if (channel().isActive()) {
+            transport.after(TransportContext.SIGN_OF_LIFE, this::disconnect);
+            write(Wire.Welcome.newBuilder().setFarewell(farewell).build());
         }
-        spoke = false;
-    }
-
-    private void giveUp() {
-        close(Status.DEADLINE_EXCEEDED.withDescription("no greeting"));
     }
 }

@@ -4,7 +4,6 @@ import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -47,11 +46,9 @@ final class MessageReceiver {
             dropped(from, "bytes that are not valid messages");
             return;
         }
-        var accepted = new ArrayList<PeerMessage>(messages.get().size());
         for (Wire.PeerMessage message : messages.get()) {
-            read(from, message).filter(isAccepted).ifPresent(accepted::add);
+            read(from, message).filter(isAccepted).ifPresent(read -> transport.inbox().received(from, read));
         }
-        transport.inbox().received(from, accepted);
     }
 
     private Optional<PeerMessage> read(NodeId from, Wire.PeerMessage message) {

@@ -56,8 +56,14 @@ final class MessageSender {
     /** Any thread may call this; it does not block. */
     void send(PeerMessage message) {
         if (outbox.offer(message)) {
-            transport.soon(this::deliver);
+            deliverSoon();
         }
+    }
+
+    /** Any thread may call this. */
+    void deliverSoon() {
+        transport.due().add(this);
+        transport.soon(transport::flush);
     }
 
     void open(Way to) {
@@ -85,7 +91,10 @@ final class MessageSender {
     }
 
     private void send(Way to, List<Wire.PeerMessage> messages) {
-        long size = messages.stream().mapToLong(message -> message.getSerializedSize() + WRAPPING).sum();
+        long size = 0;
+        for (var message : messages) {
+            size += message.getSerializedSize() + WRAPPING;
+        }
         if (size <= TransportContext.LARGEST_PARCEL) {
             to.send(messages);
         } else if (messages.size() > 1) {

@@ -2,32 +2,27 @@ package dev.synod.server.transport;
 
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.PeerAuthentication;
-import dev.synod.server.transport.v1.PeersGrpc;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.WireReader;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * One attempt to talk to a peer: connects, sends a greeting, and after the welcome sends messages and receives answers.
  * Everything runs on the event loop.
  *
- * <p>Each attempt has its own gRPC channel. A reused channel waits too long after a failure for a cluster without a
- * president, and keeps using the addresses that it resolved once.
+ * <p>Each attempt resolves the host again, since a pod that moves keeps its name.
  */
-final class OutgoingStream extends ClientCall.Listener<Optional<Wire.Welcome>> implements MessageSender.Way {
+final class OutgoingStream extends FrameStream {
 
     /** Events of a stream, in this order. {@link #ended} comes exactly once, and is the last one. */
     interface Events {
@@ -43,103 +38,106 @@ final class OutgoingStream extends ClientCall.Listener<Optional<Wire.Welcome>> i
         /** The peer, or this node, has a new certificate. */
         void renewed();
 
-        void ended(OutgoingStream stream, Status status);
+        void ended(OutgoingStream stream, Wire.Farewell farewell);
     }
 
-    private static final MethodDescriptor<Wire.Parcel, Optional<Wire.Welcome>> CONVERSE =
-            PeersGrpc.getConverseMethod().toBuilder(
-                            PeersGrpc.getConverseMethod().getRequestMarshaller(),
-                            new WireReader<>(Wire.Welcome.parser()))
-                    .build();
+    /** How the reason begins if the host has no address. */
+    static final String UNRESOLVED = "Unable to resolve host ";
 
-    /** Answers that gRPC may read ahead. They only go to the inbox, which never blocks. */
-    private static final int AHEAD = 8;
+    private static final WireReader<Wire.Welcome> WELCOMES = new WireReader<>(Wire.Welcome.parser());
 
     private final TransportContext transport;
+    private final PeerAddress address;
     private final Events events;
-    private final ManagedChannel channel;
-    private final ClientCall<Wire.Parcel, Optional<Wire.Welcome>> call;
-    private final ScheduledFuture<?> watch;
-    private boolean welcomed;
     private boolean left;
-    private boolean over;
     private long welcomedNanos;
-    private long heardNanos = System.nanoTime();
 
     OutgoingStream(TransportContext transport, PeerAddress address, Events events) {
+        super(transport.loop());
         this.transport = transport;
+        this.address = address;
         this.events = events;
-        this.channel = channel(transport, address);
-        this.call = channel.newCall(CONVERSE, CallOptions.DEFAULT);
-        long every = TransportContext.SIGN_OF_LIFE.toNanos();
-        this.watch = transport.loop().scheduleWithFixedDelay(this::listen, every, every, TimeUnit.NANOSECONDS);
     }
 
-    private static ManagedChannel channel(TransportContext transport, PeerAddress address) {
-        return NettyChannelBuilder.forTarget(
-                        PeerNameResolver.target(address), transport.settings().security().outgoing())
-                .eventLoopGroup(transport.loop())
-                .channelType(NioSocketChannel.class)
-                .executor(transport.loop())
-                .disableRetry()
-                .disableServiceConfigLookUp()
-                .maxInboundMessageSize(TransportContext.LARGEST_PARCEL)
-                .keepAliveTime(10, TimeUnit.SECONDS)
-                .keepAliveTimeout(2, TimeUnit.SECONDS)
-                .build();
-    }
-
+    /** A name service can take seconds, so another thread waits for it. */
     void greet(NodeId peer) {
-        call.start(this, new Metadata());
-        call.request(AHEAD);
-        call.sendMessage(transport.handshake().to(peer));
+        Thread.ofPlatform().name("synod-resolver").daemon().start(() -> {
+            try {
+                var found = List.of(InetAddress.getAllByName(address.host()));
+                transport.soon(() -> connect(peer, found));
+            } catch (UnknownHostException _) {
+                transport.soon(() -> end(farewell(UNRESOLVED + address.host())));
+            }
+        });
     }
 
-    @Override
-    public boolean isReady() {
-        return welcomed && !left && !over && call.isReady();
+    /** Tries the addresses one after the other. */
+    private void connect(NodeId peer, List<InetAddress> addresses) {
+        if (!isOpen()) {
+            return;
+        }
+        var connecting = new Bootstrap()
+                .group(transport.loop())
+                .channel(NioSocketChannel.class)
+                .disableResolver()
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TransportContext.SILENCE.toMillis() / 2)
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(addresses.getFirst(), address.port());
+        var _ = connecting.addListener(done -> {
+            if (done.isSuccess()) {
+                connected(peer, connecting.channel());
+            } else if (addresses.size() > 1) {
+                connect(peer, addresses.subList(1, addresses.size()));
+            } else {
+                end(farewell(String.valueOf(done.cause().getMessage())));
+            }
+        });
+    }
+
+    private void connected(NodeId peer, Channel channel) {
+        if (isOpen()) {
+            attach(channel, transport.settings().security().outgoing(address));
+            var _ = channel.write(Unpooled.copyInt(PREFACE));
+            write(transport.handshake().to(peer));
+        } else {
+            var _ = channel.close();
+        }
     }
 
     @Override
     public void send(List<Wire.PeerMessage> messages) {
-        call.sendMessage(Wire.Parcel.newBuilder().addAllMessages(messages).build());
+        write(Wire.Parcel.newBuilder().addAllMessages(messages).build());
     }
 
     /** The time since the peer's welcome; zero if there was none. */
     Duration age() {
-        return welcomed ? Duration.ofNanos(System.nanoTime() - welcomedNanos) : Duration.ZERO;
+        return isAccepted() ? Duration.ofNanos(System.nanoTime() - welcomedNanos) : Duration.ZERO;
     }
 
-    /**
-     * Ends when all sent messages have arrived, without calling {@link Events}: another stream has replaced this one.
-     */
+    /** Ends when all sent messages should have arrived, and tells nobody: another stream has replaced this one. */
     void leave() {
         left = true;
-        call.halfClose();
-        transport.after(TransportContext.SILENCE, this::close);
-    }
-
-    /** Closes the connection without calling {@link Events}. */
-    void close() {
-        over = true;
-        watch.cancel(false);
-        channel.shutdownNow();
-    }
-
-    void awaitClosed(Duration atMost) throws InterruptedException {
-        channel.awaitTermination(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        if (isAccepted()) {
+            transport.after(TransportContext.SILENCE, this::disconnect);
+        } else {
+            disconnect();
+        }
     }
 
     @Override
-    public void onMessage(Optional<Wire.Welcome> welcome) {
-        if (over) {
+    void received(byte[] frame) {
+        var welcome = WELCOMES.parse(frame);
+        if (welcome.filter(Wire.Welcome::hasFarewell).isPresent()) {
+            var farewell = welcome.get().getFarewell();
+            if (farewell.getLevel() > 0) {
+                transport.inbox().levelNeeded(farewell.getLevel());
+            }
+            end(farewell);
             return;
         }
-        heardNanos = System.nanoTime();
-        call.request(1);
-        if (!welcomed) {
-            welcomed = true;
-            welcomedNanos = heardNanos;
+        if (!isAccepted()) {
+            accept();
+            welcomedNanos = System.nanoTime();
             events.welcomed(this);
         }
         if (welcome.filter(Wire.Welcome::getRenewed).isPresent()) {
@@ -149,36 +147,30 @@ final class OutgoingStream extends ClientCall.Listener<Optional<Wire.Welcome>> i
     }
 
     @Override
-    public void onReady() {
-        if (isReady()) {
-            events.ready();
+    FrameBudget budget() {
+        return transport.ofMembers();
+    }
+
+    @Override
+    void writable() {
+        events.ready();
+    }
+
+    @Override
+    void checkLife() {
+        if (isAccepted() && session().filter(PeerAuthentication::hasExpired).isPresent()) {
+            end(farewell("its certificate has expired"));
+        } else {
+            super.checkLife();
         }
     }
 
     @Override
-    public void onClose(Status status, Metadata trailers) {
-        Optional.ofNullable(trailers.get(TransportContext.LEVEL))
-                .filter(level -> level.matches("[0-9]{1,9}"))
-                .ifPresent(level -> transport.inbox().levelNeeded(Integer.parseInt(level)));
-        end(status);
-    }
-
-    private void listen() {
-        var session = Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-        if (session.filter(PeerAuthentication::hasExpired).isPresent()) {
-            end(Status.UNAVAILABLE.withDescription("its certificate has expired"));
-        }
-        if (System.nanoTime() - heardNanos > TransportContext.SILENCE.toNanos()) {
-            end(Status.UNAVAILABLE.withDescription(
-                    "no sign of life for " + TransportContext.SILENCE.toSeconds() + " s"));
-        }
-    }
-
-    private void end(Status status) {
-        if (!over) {
-            close();
+    void end(Wire.Farewell farewell) {
+        if (isOpen()) {
+            disconnect();
             if (!left) {
-                events.ended(this, status);
+                events.ended(this, farewell);
             }
         }
     }

@@ -3,13 +3,11 @@ package dev.synod.server.transport;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +64,7 @@ final class PeerConnection implements OutgoingStream.Events {
     }
 
     void connect() {
-        if (!closed) {
+        if (!closed && stream.isEmpty()) { // a successor may have been welcomed meanwhile
             OutgoingStream next = new OutgoingStream(transport, address, this);
             stream = Optional.of(next);
             next.greet(peer);
@@ -96,15 +94,8 @@ final class PeerConnection implements OutgoingStream.Events {
     void close() {
         closed = true;
         sender.close();
-        stream.ifPresent(OutgoingStream::close);
-        successor.ifPresent(OutgoingStream::close);
-    }
-
-    /** Waits after {@link #close}. Never call this on the event loop, which does the closing. */
-    void awaitClosed(Duration atMost) throws InterruptedException {
-        if (stream.isPresent()) {
-            stream.get().awaitClosed(atMost);
-        }
+        stream.ifPresent(OutgoingStream::disconnect);
+        successor.ifPresent(OutgoingStream::disconnect);
     }
 
     @Override
@@ -124,7 +115,7 @@ final class PeerConnection implements OutgoingStream.Events {
 
     @Override
     public void ready() {
-        sender.deliver();
+        sender.deliverSoon();
     }
 
     @Override
@@ -133,17 +124,17 @@ final class PeerConnection implements OutgoingStream.Events {
     }
 
     @Override
-    public void ended(OutgoingStream end, Status status) {
+    public void ended(OutgoingStream end, Wire.Farewell farewell) {
         if (successor.equals(Optional.of(end))) {
             successor = Optional.empty();
-            tell(status, false);
+            tell(farewell, false);
             transport.after(backoff.next(), this::renewed);
             return;
         }
         Duration age = stream.map(OutgoingStream::age).orElse(Duration.ZERO);
         stream = Optional.empty();
         sender.close();
-        tell(status, !age.isZero());
+        tell(farewell, !age.isZero());
         if (age.compareTo(STEADY) >= 0) {
             backoff.reset();
         }
@@ -151,24 +142,19 @@ final class PeerConnection implements OutgoingStream.Events {
     }
 
     /** Why the peer refuses this node; empty if it is only unreachable. */
-    private static Optional<String> refusal(Status status, String reason) {
-        if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
+    private static Optional<String> refusal(Wire.Farewell farewell, String reason) {
+        if (farewell.getRefused()) {
             return Optional.of(reason);
         }
-        if (reason.contains(TlsDetection.FAREWELL)) {
-            return Optional.of("it accepts only TLS. Set synod.peer.ssl-bundle on this node, too");
-        }
-        return Stream.iterate(status.getCause(), cause -> cause != null, Throwable::getCause)
-                .map(cause -> String.valueOf(cause.getMessage()))
+        return Optional.of(reason)
                 .filter(message -> message.contains(ALERT))
-                .findFirst()
                 .map(message -> "it does not accept the certificate of this node ("
                         + message.substring(message.indexOf(ALERT) + ALERT.length()) + "); its log says why");
     }
 
-    private void tell(Status status, boolean wasWelcome) {
-        String reason = Handshake.printable(String.valueOf(status.getDescription()));
-        refusal(status, reason).filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
+    private void tell(Wire.Farewell farewell, boolean wasWelcome) {
+        String reason = Handshake.printable(farewell.getReason());
+        refusal(farewell, reason).filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
                 LOG.warn("node={} peer={} at={} refused this node: {}", transport.settings().self(), peer, address,
                         why));
         if (wasWelcome) {
@@ -176,7 +162,7 @@ final class PeerConnection implements OutgoingStream.Events {
             transport.inbox().connectionLost(peer);
         } else {
             LOG.debug("node={} peer={} not reached at={}: {}", transport.settings().self(), peer, address, reason);
-            unresolved = reason.startsWith("Unable to resolve") ? unresolved + 1 : 0;
+            unresolved = reason.startsWith(OutgoingStream.UNRESOLVED) ? unresolved + 1 : 0;
             if (unresolved == UNRESOLVED && transport.once().first(peer, address, "unresolved")) {
                 LOG.warn("node={} peer={} at={} has a host name that does not resolve; this node keeps trying: {}",
                         transport.settings().self(), peer, address, reason);

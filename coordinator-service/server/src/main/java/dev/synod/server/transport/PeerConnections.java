@@ -2,7 +2,6 @@ package dev.synod.server.transport;
 
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,12 +67,5 @@ final class PeerConnections {
     synchronized void close() {
         ended = true;
         connections.values().forEach(PeerConnection::close);
-    }
-
-    /** Waits after {@link #close}. Never call this on the event loop, which does the closing. */
-    void awaitClosed(Duration atMost) throws InterruptedException {
-        for (PeerConnection connection : connections.values()) {
-            connection.awaitClosed(atMost);
-        }
     }
 }

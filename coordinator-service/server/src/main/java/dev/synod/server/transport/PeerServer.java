@@ -1,24 +1,15 @@
 package dev.synod.server.transport;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.Handshake.Reason;
 import dev.synod.server.transport.Handshake.Refusal;
 import dev.synod.server.transport.tls.PeerAuthentication;
-import dev.synod.server.transport.v1.PeersGrpc;
 import dev.synod.server.transport.v1.Wire;
-import dev.synod.server.transport.wire.WireReader;
-import io.grpc.Grpc;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
-import io.grpc.Status;
-import java.net.InetSocketAddress;
+import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +34,9 @@ final class PeerServer {
 
     static final int MOST_WITH_AN_OBSERVER = 1_000;
 
+    /** Maximum number of connections whose greeting was not accepted. Each takes a file, and with TLS much memory. */
+    static final int MOST_STRANGERS = 128;
+
     private static final Duration JUDGED_EVERY = Duration.ofSeconds(5);
 
     /**
@@ -52,59 +46,46 @@ final class PeerServer {
 
     private final TransportContext transport;
     private final Map<NodeId, IncomingStream> streams = new ConcurrentHashMap<>();
+    private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
     private int open;
 
     PeerServer(TransportContext transport) {
         this.transport = transport;
     }
 
-    ServerServiceDefinition service() {
-        MethodDescriptor<Wire.Parcel, Wire.Welcome> generated = PeersGrpc.getConverseMethod();
-        MethodDescriptor<Optional<Wire.Parcel>, Wire.Welcome> converse = generated.toBuilder(
-                        new WireReader<>(Wire.Parcel.parser()), generated.getResponseMarshaller())
-                .build();
-        return ServerServiceDefinition.builder(ServiceDescriptor.newBuilder(PeersGrpc.SERVICE_NAME)
-                        .addMethod(converse)
-                        .build())
-                .addMethod(converse, (call, headers) -> opened(call))
-                .build();
-    }
-
-    private IncomingStream opened(ServerCall<Optional<Wire.Parcel>, Wire.Welcome> call) {
-        IncomingStream stream = new IncomingStream(transport, this, call);
-        open++;
-        if (open > MOST) {
-            refuse(stream, host(call), crowded());
-        } else {
-            stream.begin();
+    /** Begins to read a new connection. The oldest stranger makes room for it, so that members still get in. */
+    void opened(Channel channel) {
+        var stream = new IncomingStream(transport, this);
+        channel.pipeline().addLast(new TlsDetection(transport, stream));
+        stream.attach(channel, Optional.empty());
+        strangers.add(stream);
+        var _ = channel.closeFuture().addListener(_ -> strangers.remove(stream));
+        if (strangers.size() > MOST_STRANGERS) {
+            strangers.removeFirst().disconnect();
         }
-        return stream;
     }
 
     /** Checks the first parcel of a stream. */
-    void greeted(
-            IncomingStream stream,
-            ServerCall<Optional<Wire.Parcel>, Wire.Welcome> call,
-            Optional<Wire.Parcel> parcel) {
+    void greeted(IncomingStream stream, Optional<Wire.Parcel> parcel) {
         Optional<Wire.Greeting> greeting = parcel.filter(Wire.Parcel::hasGreeting).map(Wire.Parcel::getGreeting);
-        Optional<Refusal> refusal = greeting.isPresent() ? refusal(greeting.get(), call) : Optional.of(NO_GREETING);
+        Optional<Refusal> refusal = greeting.isPresent() ? refusal(greeting.get(), stream) : Optional.of(NO_GREETING);
         if (refusal.filter(this::isPremature).isPresent()) {
-            stream.close(Status.UNAVAILABLE.withDescription(
+            stream.end(FrameStream.farewell(
                     "node " + transport.settings().self() + " does not know the cluster's members yet"));
         } else if (refusal.isPresent()) {
-            if (refusal.get().reason() == Reason.OLD_RELEASE && isMember(greeting.orElseThrow(), call)) {
+            if (refusal.get().reason() == Reason.OLD_RELEASE && isMember(greeting.orElseThrow(), stream)) {
                 transport.inbox().levelNeeded(greeting.orElseThrow().getLevel()); // perhaps it is this node
             }
-            refuse(stream, host(call), refusal.get());
+            refuse(stream, refusal.get());
         } else {
             accept(stream, greeting.orElseThrow());
-            transport.guard().ifPresent(guard -> watch(stream, greeting.orElseThrow(), call, false));
+            transport.guard().ifPresent(guard -> watch(stream, greeting.orElseThrow(), false));
         }
     }
 
     /** Whether the sender is a member, as far as its certificate says. */
-    private boolean isMember(Wire.Greeting greeting, ServerCall<?, ?> call) {
-        return greeting.getRole() == Wire.Role.MEMBER && stranger(greeting, call).isEmpty();
+    private boolean isMember(Wire.Greeting greeting, IncomingStream stream) {
+        return greeting.getRole() == Wire.Role.MEMBER && stranger(greeting, stream).isEmpty();
     }
 
     /** A node that has just joined does not know all members yet, and some of them connect to it already. */
@@ -113,21 +94,19 @@ final class PeerServer {
                 && !transport.guard().orElseThrow().knowsMembers();
     }
 
-    private Optional<Refusal> refusal(Wire.Greeting greeting, ServerCall<?, ?> call) {
-        return transport.handshake().refusal(greeting).or(() -> stranger(greeting, call)).or(() ->
-                greeting.getRole() == Wire.Role.OBSERVER && open > MOST_WITH_AN_OBSERVER
-                        ? Optional.of(crowded())
-                        : Optional.empty());
+    private Optional<Refusal> refusal(Wire.Greeting greeting, IncomingStream stream) {
+        int most = greeting.getRole() == Wire.Role.OBSERVER ? MOST_WITH_AN_OBSERVER : MOST;
+        return transport.handshake()
+                .refusal(greeting)
+                .or(() -> stranger(greeting, stream))
+                .or(() -> open >= most ? Optional.of(crowded()) : Optional.empty());
     }
 
-    private Optional<Refusal> stranger(Wire.Greeting greeting, ServerCall<?, ?> call) {
+    private Optional<Refusal> stranger(Wire.Greeting greeting, IncomingStream stream) {
         var claim = greeting.getRole() == Wire.Role.OBSERVER ? PeerAuthentication.Claim.OBSERVER
                 : PeerAuthentication.Claim.MEMBER;
         return transport.guard()
-                .flatMap(guard -> guard.refusal(
-                        new NodeId(greeting.getFrom()),
-                        claim,
-                        requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))))
+                .flatMap(guard -> guard.refusal(new NodeId(greeting.getFrom()), claim, stream.session().orElseThrow()))
                 .map(sentence -> new Refusal(Reason.OTHER_CERTIFICATE, sentence));
     }
 
@@ -135,14 +114,14 @@ final class PeerServer {
      * Checks a caller's certificate regularly, since members change and certificates expire. It refuses the caller only
      * after the second failure, so that a president that was removed can still hand over.
      */
-    private void watch(IncomingStream stream, Wire.Greeting greeting, ServerCall<?, ?> call, boolean doubtful) {
+    private void watch(IncomingStream stream, Wire.Greeting greeting, boolean doubtful) {
         transport.after(JUDGED_EVERY, () -> {
             if (stream.isOpen()) {
-                var refusal = stranger(greeting, call);
+                var refusal = stranger(greeting, stream);
                 if (doubtful && refusal.isPresent()) {
-                    refuse(stream, host(call), refusal.get());
+                    refuse(stream, refusal.get());
                 } else {
-                    watch(stream, greeting, call, refusal.isPresent());
+                    watch(stream, greeting, refusal.isPresent());
                 }
             }
         });
@@ -153,15 +132,13 @@ final class PeerServer {
                 + MOST_WITH_AN_OBSERVER + " open streams already. Let observers learn from other observers");
     }
 
-    private void refuse(IncomingStream stream, String address, Refusal refusal) {
+    private void refuse(IncomingStream stream, Refusal refusal) {
+        String address = stream.host();
         if (transport.once().first(address, refusal.reason())) {
             LOG.warn("node={} refused a peer at={}: {}", transport.settings().self(), address, refusal.sentence());
         }
-        if (refusal.reason() == Reason.OLD_RELEASE) {
-            stream.refuseRelease(refusal.sentence(), transport.handshake().level());
-        } else {
-            stream.end(Status.FAILED_PRECONDITION.withDescription(refusal.sentence()));
-        }
+        int level = refusal.reason() == Reason.OLD_RELEASE ? transport.handshake().level() : 0;
+        stream.end(FrameStream.refusal(refusal.sentence()).toBuilder().setLevel(level).build());
     }
 
     /**
@@ -170,15 +147,18 @@ final class PeerServer {
      */
     private void accept(IncomingStream stream, Wire.Greeting greeting) {
         NodeId from = new NodeId(greeting.getFrom());
-        stream.welcome(from, greeting);
+        open++;
+        strangers.remove(stream);
+        stream.accept(from, greeting);
         if (greeting.getRole() != Wire.Role.ROLE_NOT_SAID) {
             stream.answerBy(new MessageSender(transport, from));
         }
-        var newer = Status.FAILED_PRECONDITION.withDescription(
+        var newer = FrameStream.refusal(
                 "node " + from + " opened a newer stream to node " + transport.settings().self()
                         + ". If this happens repeatedly, two processes have the same synod.node.id");
         Optional.ofNullable(streams.put(from, stream))
-                .ifPresent(older -> transport.after(TransportContext.SILENCE, () -> older.close(newer)));
+                .ifPresent(older -> transport.after(TransportContext.SILENCE, () -> older.end(newer)));
+        stream.welcome();
     }
 
     SortedMap<NodeId, NodeRelease> releases() {
@@ -206,21 +186,9 @@ final class PeerServer {
     }
 
     void ended(NodeId from, IncomingStream stream) {
+        open--;
         if (streams.remove(from, stream)) {
             transport.inbox().connectionLost(from);
         }
-    }
-
-    /** Counts a stream that has ended. */
-    void over() {
-        open--;
-    }
-
-    /** The address without the port, which differs for each attempt. */
-    private static String host(ServerCall<?, ?> call) {
-        var address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        return address instanceof InetSocketAddress internet
-                ? internet.getAddress().getHostAddress()
-                : String.valueOf(address);
     }
 }

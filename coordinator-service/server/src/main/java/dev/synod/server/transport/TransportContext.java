@@ -5,15 +5,16 @@ import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.TransportSettings.Plaintext;
 import dev.synod.server.transport.tls.Certificates;
 import dev.synod.server.transport.tls.PeerAuthentication;
-import io.grpc.Metadata;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,6 +26,8 @@ import java.util.concurrent.atomic.LongAdder;
  * @param loop the one thread that runs all streams
  * @param dropped number of messages that had no stream, or were replaced by newer ones
  * @param once remembers what was logged about refused peers and invalid messages
+ * @param due the senders that have messages
+ * @param ofMembers room for what members send; observers cannot use it up
  */
 record TransportContext(
         TransportSettings settings,
@@ -33,9 +36,12 @@ record TransportContext(
         EventLoop loop,
         InboxReference inbox,
         LongAdder dropped,
-        LogOnce once) {
+        LogOnce once,
+        Queue<MessageSender> due,
+        FrameBudget ofMembers,
+        FrameBudget ofObservers) {
 
-    /** How often the receiving side of a stream sends a sign of life. */
+    /** How often each end of a stream sends a sign of life. */
     static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
 
     /**
@@ -47,11 +53,9 @@ record TransportContext(
     /** Maximum size in bytes of a parcel, for sending and receiving. */
     static final int LARGEST_PARCEL = 16 << 20;
 
-    /** Tells a refused node which feature level it needs. */
-    static final Metadata.Key<String> LEVEL = Metadata.Key.of("synod-level", Metadata.ASCII_STRING_MARSHALLER);
-
     TransportContext(TransportSettings settings, EventLoop loop, InboxReference inbox) {
-        this(settings, new Handshake(settings), guard(settings), loop, inbox, new LongAdder(), new LogOnce());
+        this(settings, new Handshake(settings), guard(settings), loop, inbox, new LongAdder(), new LogOnce(),
+                new ConcurrentLinkedQueue<>(), new FrameBudget(), new FrameBudget());
     }
 
     private static Optional<PeerAuthentication> guard(TransportSettings settings) {
@@ -63,6 +67,13 @@ record TransportContext(
             }
             case Plaintext plaintext -> Optional.empty();
         };
+    }
+
+    /** Sends the messages that wait. Call this on the event loop. */
+    void flush() {
+        for (var sender = due.poll(); sender != null; sender = due.poll()) {
+            sender.deliver();
+        }
     }
 
     MessageReceiver intake() {

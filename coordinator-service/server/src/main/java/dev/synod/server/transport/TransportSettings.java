@@ -3,12 +3,9 @@ package dev.synod.server.transport;
 import dev.synod.node.NodeRelease;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.Certificates;
-import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.InsecureServerCredentials;
-import io.grpc.ServerCredentials;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 
 /**
  * Who this node is, and where its peers are.
@@ -83,22 +80,24 @@ public record TransportSettings(
         /** Without protection: for loopback or a private network. */
         Security PLAINTEXT = new Plaintext();
 
-        ServerCredentials incoming();
+        /** The TLS of a new connection from a caller; empty if there is none. */
+        Optional<SSLEngine> incoming();
 
-        ChannelCredentials outgoing();
+        /** The same for a connection to a peer. */
+        Optional<SSLEngine> outgoing(PeerAddress to);
     }
 
     /** See {@link Security#PLAINTEXT}. */
     record Plaintext() implements Security {
 
         @Override
-        public ServerCredentials incoming() {
-            return InsecureServerCredentials.create();
+        public Optional<SSLEngine> incoming() {
+            return Optional.empty();
         }
 
         @Override
-        public ChannelCredentials outgoing() {
-            return InsecureChannelCredentials.create();
+        public Optional<SSLEngine> outgoing(PeerAddress to) {
+            return Optional.empty();
         }
     }
 
@@ -110,13 +109,13 @@ public record TransportSettings(
     public record Certified(Certificates certificates, String observer) implements Security {
 
         @Override
-        public ServerCredentials incoming() {
-            return certificates.incoming();
+        public Optional<SSLEngine> incoming() {
+            return Optional.of(certificates.incoming());
         }
 
         @Override
-        public ChannelCredentials outgoing() {
-            return certificates.outgoing();
+        public Optional<SSLEngine> outgoing(PeerAddress to) {
+            return Optional.of(certificates.outgoing(to.host(), to.port()));
         }
     }
 }

@@ -1,9 +1,9 @@
 /**
- * Sends messages between nodes by gRPC. It implements {@link dev.synod.node.Transport}.
+ * Sends messages between nodes over TCP. It implements {@link dev.synod.node.Transport}.
  *
- * <p>Door: {@link GrpcTransport}. Imports: {@code node}, {@code paxos}, grpc, netty.
+ * <p>Door: {@link TcpTransport}. Imports: {@code node}, {@code paxos}, netty.
  *
- * <p>Read first: {@code peer.proto}, {@link GrpcTransport}; then {@link PeerConnections} (out) and {@link PeerServer}
+ * <p>Read first: {@code peer.proto}, {@link TcpTransport}; then {@link PeerConnections} (out) and {@link PeerServer}
  * (in).
  */
 @NullMarked

@@ -115,6 +115,7 @@ class NodeBeans {
     /** Starts as soon as it is created: the node connects to its peers while Spring creates the web server. */
     @Bean(initMethod = "start")
     NodeLifecycle nodeLifecycle(Node node, NodeLoop loop, PeerTransport peers, Journal journal) {
+        peers.executor().ifPresent(loop::shareTurnsWith);
         return new NodeLifecycle(node, loop, peers, journal);
     }
 

@@ -4,20 +4,21 @@ import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
 import dev.synod.paxos.NodeId;
-import dev.synod.server.transport.GrpcTransport;
+import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 
-/** The connections to other nodes, if there can be any. A cluster of one starts no gRPC server. */
+/** The connections to other nodes, if there can be any. A cluster of one opens no port for them. */
 final class PeerTransport implements Transport, AutoCloseable {
 
-    private final Optional<GrpcTransport> grpc;
+    private final Optional<TcpTransport> tcp;
 
     PeerTransport(NodeConfiguration plan, Security security, String release) {
-        grpc = plan.hasPeers() ? Optional.of(new GrpcTransport(settings(plan, security, release))) : Optional.empty();
+        tcp = plan.hasPeers() ? Optional.of(new TcpTransport(settings(plan, security, release))) : Optional.empty();
     }
 
     private static TransportSettings settings(NodeConfiguration plan, Security security, String release) {
@@ -38,40 +39,50 @@ final class PeerTransport implements Transport, AutoCloseable {
     }
 
     void open(Inbox inbox) {
-        grpc.ifPresent(transport -> transport.start(inbox));
+        tcp.ifPresent(transport -> transport.start(inbox));
     }
 
     @Override
     public void send(NodeId to, PeerMessage message) {
-        grpc.ifPresent(transport -> transport.send(to, message));
+        tcp.ifPresent(transport -> transport.send(to, message));
+    }
+
+    @Override
+    public void flush() {
+        tcp.ifPresent(TcpTransport::flush);
+    }
+
+    /** See {@link TcpTransport#executor}. */
+    Optional<Executor> executor() {
+        return tcp.map(TcpTransport::executor);
     }
 
     @Override
     public void connectTo(SortedMap<NodeId, String> nodes) {
-        grpc.ifPresent(transport -> transport.connectTo(nodes));
+        tcp.ifPresent(transport -> transport.connectTo(nodes));
     }
 
     @Override
     public void setFounding(long fingerprint) {
-        grpc.ifPresent(transport -> transport.setFounding(fingerprint));
+        tcp.ifPresent(transport -> transport.setFounding(fingerprint));
     }
 
     @Override
     public void setLevel(int inForce) {
-        grpc.ifPresent(transport -> transport.setLevel(inForce));
+        tcp.ifPresent(transport -> transport.setLevel(inForce));
     }
 
     SortedMap<NodeId, NodeRelease> releases() {
-        return grpc.map(GrpcTransport::releases).orElseGet(TreeMap::new);
+        return tcp.map(TcpTransport::releases).orElseGet(TreeMap::new);
     }
 
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
-        grpc.ifPresent(transport -> transport.setMembers(members));
+        tcp.ifPresent(transport -> transport.setMembers(members));
     }
 
     @Override
     public void close() {
-        grpc.ifPresent(GrpcTransport::close);
+        tcp.ifPresent(TcpTransport::close);
     }
 }

@@ -37,6 +37,7 @@ public final class ServerLauncher {
         NameCache.keepBriefly();
         // Spring would initialize, in another thread, many things that a server never uses.
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
+        System.setProperty("io.netty.jfr.enabled", "false"); // it would load the flight recorder
         shutdown.takeCharge();
         try {
             application(mainClass).run(settings);

@@ -105,10 +105,10 @@ class ServerRoomsTest {
     }
 
     @Test
-    void onlyTheTransportSpeaksGrpc() {
+    void onlyTheTransportUsesNettyAndProtobuf() {
         noClasses().that(resideInAPackage(SERVER + "..").and(describe(
                         "are outside the transport", type -> !type.getPackageName().startsWith(SERVER + ".transport"))))
-                .should().dependOnClassesThat().resideInAnyPackage("io.grpc..", "com.google.protobuf..")
+                .should().dependOnClassesThat().resideInAnyPackage("io.netty..", "com.google.protobuf..")
                 .because("how messages look on the wire is the transport's secret")
                 .check(MAIN);
     }

@@ -43,7 +43,7 @@ final class AnswerTest {
 
     @Test
     void whoIsReachedIsNotAnsweredOverItsOwnStream() throws Exception {
-        GrpcTransport one = network.join(ONE, heard);
+        TcpTransport one = network.join(ONE, heard);
         Heard two = new Heard();
         network.start(network.alone(TWO), two);
         network.await("node 2", () -> !log.lines(Level.INFO, "node=1 peer=2 reached").isEmpty());
@@ -57,7 +57,7 @@ final class AnswerTest {
 
     @Test
     void whoIsCalledInVainIsAnsweredOverItsOwnStream() throws Exception {
-        GrpcTransport one = network.join(ONE, heard);
+        TcpTransport one = network.join(ONE, heard);
         try (RawSender two = greeted(Wire.Role.MEMBER, TWO)) {
             one.send(TWO, number(1));
 
@@ -84,8 +84,8 @@ final class AnswerTest {
 
     @Test
     void anObserverThatReadsNothingDoesNotHoldTheSenderUpAndHearsTheNewestLater() throws Exception {
-        GrpcTransport one = network.start(network.alone(ONE), heard);
-        try (RawSender observer = new RawSender(RawSender.channel(network.at(ONE)), 1)) {
+        TcpTransport one = network.start(network.alone(ONE), heard);
+        try (RawSender observer = new RawSender(network.at(ONE), 1)) {
             observer.send(RawSender.greeting(Wire.Role.OBSERVER, OBSERVER.number(), 1));
             observer.welcome.get(10, TimeUnit.SECONDS);
 
@@ -106,9 +106,9 @@ final class AnswerTest {
 
     @Test
     void anObserverThatReadsNothingDoesNotHoldOthersUp() throws Exception {
-        GrpcTransport one = network.start(network.alone(ONE), heard);
+        TcpTransport one = network.start(network.alone(ONE), heard);
         NodeId reading = new NodeId(78);
-        try (RawSender deaf = new RawSender(RawSender.channel(network.at(ONE)), 1);
+        try (RawSender deaf = new RawSender(network.at(ONE), 1);
                 RawSender other = greeted(Wire.Role.OBSERVER, reading)) {
             deaf.send(RawSender.greeting(Wire.Role.OBSERVER, OBSERVER.number(), 1));
             deaf.welcome.get(10, TimeUnit.SECONDS);
@@ -124,8 +124,8 @@ final class AnswerTest {
     @Test
     void anObserverThatDiesBeforeItHasReadAllIsLostWithoutNoise() throws Exception {
         LibraryLog library = new LibraryLog();
-        GrpcTransport one = network.start(network.alone(ONE), heard);
-        RawSender deaf = new RawSender(RawSender.channel(network.at(ONE)), 1);
+        TcpTransport one = network.start(network.alone(ONE), heard);
+        RawSender deaf = new RawSender(network.at(ONE), 1);
         deaf.send(RawSender.greeting(Wire.Role.OBSERVER, OBSERVER.number(), 1));
         deaf.welcome.get(10, TimeUnit.SECONDS);
         for (int i = 1; i <= 10_000; i++) {
@@ -143,7 +143,7 @@ final class AnswerTest {
 
     @Test
     void aMessageWaitsForNoSignOfLife() throws Exception {
-        GrpcTransport one = network.start(network.alone(ONE), heard);
+        TcpTransport one = network.start(network.alone(ONE), heard);
         try (RawSender observer = greeted(Wire.Role.OBSERVER, OBSERVER)) {
             network.await("a sign of life", () -> observer.welcomes.size() >= 2);
             assertThat(observer.answers()).isEmpty();
@@ -177,7 +177,7 @@ final class AnswerTest {
     /** Its messages would be lost on a node that does not know that welcomes bring any; so they count as dropped. */
     @Test
     void aNodeFromYesterdayIsWelcomeAndIsNotAnsweredInAWayThatItDoesNotKnow() throws Exception {
-        GrpcTransport one = network.start(network.alone(ONE), heard);
+        TcpTransport one = network.start(network.alone(ONE), heard);
         try (RawSender two = new RawSender(network.at(ONE))) {
             two.send(yesterday());
             two.welcome.get(10, TimeUnit.SECONDS);
@@ -195,7 +195,7 @@ final class AnswerTest {
     @Test
     void aNodeFromYesterdayReadsOurGreetingAsItsOwn() throws Exception {
         try (RawReceiver one = new RawReceiver()) {
-            GrpcTransport two = network.start(
+            TcpTransport two = network.start(
                     new TransportSettings("test", TWO, TransportSettings.Role.OBSERVER, 9, network.at(TWO),
                             Map.of(ONE, one.address()), TransportSettings.Security.PLAINTEXT),
                     heard);
@@ -236,7 +236,7 @@ final class AnswerTest {
 
     @Test
     void anAnswerMayBeAsLargeAsAMessage() throws Exception {
-        GrpcTransport one = network.start(network.alone(ONE), heard);
+        TcpTransport one = network.start(network.alone(ONE), heard);
         Heard observer = new Heard();
         network.visit(OBSERVER, observer).connectTo(new TreeMap<>(Map.of(ONE, network.address(ONE))));
         PeerMessage large = new PeerMessage.Consensus(

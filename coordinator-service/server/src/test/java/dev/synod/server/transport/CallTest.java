@@ -39,7 +39,7 @@ final class CallTest {
 
     @Test
     void whoIsCalledNoLongerSeesTheConnectionEndAndHearsNothingMore() {
-        GrpcTransport one = network.start(network.alone(ONE), first);
+        TcpTransport one = network.start(network.alone(ONE), first);
         network.start(network.alone(TWO), second);
         network.start(network.alone(THREE), third);
         call(one, Map.of(TWO, network.address(TWO), THREE, network.address(THREE)));
@@ -62,7 +62,7 @@ final class CallTest {
 
     @Test
     void aConnectionStaysWhereItsAddressDoes() {
-        GrpcTransport one = network.start(network.alone(ONE), first);
+        TcpTransport one = network.start(network.alone(ONE), first);
         network.start(network.alone(TWO), second);
         network.start(network.alone(THREE), third);
         call(one, Map.of(TWO, network.address(TWO)));
@@ -82,12 +82,12 @@ final class CallTest {
 
     @Test
     void aNodeThatMovedIsCalledAtItsNewAddress() {
-        GrpcTransport one = network.join(ONE, first);
+        TcpTransport one = network.join(ONE, first);
         network.start(network.alone(TWO), second);
         awaitReached(1, 2);
         PeerAddress elsewhere = new PeerAddress(Loopback.HOST, Ports.free());
         Heard moved = new Heard();
-        try (GrpcTransport again = new GrpcTransport(
+        try (TcpTransport again = new TcpTransport(
                 new TransportSettings("test", TWO, elsewhere, Map.of(), Security.PLAINTEXT))) {
             again.start(moved);
 
@@ -105,7 +105,7 @@ final class CallTest {
 
     @Test
     void anAddressThatIsNoneIsSaidOnceAndHindersNobodyElse() {
-        GrpcTransport one = network.start(network.alone(ONE), first);
+        TcpTransport one = network.start(network.alone(ONE), first);
         network.start(network.alone(THREE), third);
 
         for (int i = 0; i < 3; i++) {
@@ -119,7 +119,7 @@ final class CallTest {
 
     @Test
     void aNodeDoesNotCallItself() {
-        GrpcTransport one = network.start(network.alone(ONE), first);
+        TcpTransport one = network.start(network.alone(ONE), first);
         network.start(network.alone(TWO), second);
 
         call(one, Map.of(ONE, network.address(ONE), TWO, network.address(TWO)));
@@ -131,7 +131,7 @@ final class CallTest {
 
     @Test
     void theLastCallBeforeTheStartHoldsAndNoneAfterTheEndDoes() {
-        GrpcTransport one = new GrpcTransport(network.settings(ONE, "test"));
+        TcpTransport one = new TcpTransport(network.settings(ONE, "test"));
         network.start(network.alone(TWO), second);
         network.start(network.alone(THREE), third);
         call(one, Map.of(TWO, network.address(TWO)));
@@ -150,7 +150,7 @@ final class CallTest {
     /** Some of these names do not resolve, and nobody answers at the other addresses. */
     @Test
     void callingNeverWaits() {
-        GrpcTransport one = network.start(network.alone(ONE), first);
+        TcpTransport one = network.start(network.alone(ONE), first);
         long start = System.nanoTime();
         for (int i = 0; i < 20; i++) {
             Map<NodeId, String> nobody = new TreeMap<>();
@@ -168,7 +168,7 @@ final class CallTest {
         awaitReached(1, 2);
     }
 
-    private static void call(GrpcTransport transport, Map<NodeId, String> nodes) {
+    private static void call(TcpTransport transport, Map<NodeId, String> nodes) {
         transport.connectTo(new TreeMap<>(nodes));
     }
 

@@ -27,7 +27,7 @@ final class CertifiedNodes implements AutoCloseable {
 
     private final SortedMap<NodeId, PeerAddress> addresses = new TreeMap<>();
     private final Map<Integer, Heard> inboxes = new HashMap<>();
-    private final List<GrpcTransport> running = new ArrayList<>();
+    private final List<TcpTransport> running = new ArrayList<>();
 
     CertifiedNodes() {
         for (int node = 1; node <= 3; node++) {
@@ -44,7 +44,7 @@ final class CertifiedNodes implements AutoCloseable {
     }
 
     /** Starts a member, which calls the others and knows that these are the members. */
-    GrpcTransport member(int node, Security security) {
+    TcpTransport member(int node, Security security) {
         Map<NodeId, PeerAddress> peers = new TreeMap<>(addresses);
         peers.remove(new NodeId(node));
         var member = start(new TransportSettings(
@@ -54,22 +54,22 @@ final class CertifiedNodes implements AutoCloseable {
     }
 
     /** Starts somebody who calls the first member, and whom nobody calls. */
-    GrpcTransport caller(int node, Role role, Security security) {
+    TcpTransport caller(int node, Role role, Security security) {
         return caller(new NodeId(node), role, 1, security);
     }
 
     /** Starts a member that calls only one node. */
-    GrpcTransport caller(int node, int called, Security security) {
+    TcpTransport caller(int node, int called, Security security) {
         return caller(new NodeId(node), Role.MEMBER, called, security);
     }
 
-    private GrpcTransport caller(NodeId node, Role role, int called, Security security) {
+    private TcpTransport caller(NodeId node, Role role, int called, Security security) {
         return start(new TransportSettings(
                 "test", node, role, 0, Optional.empty(), Map.of(new NodeId(called), at(called)), security));
     }
 
     /** Starts a node that has heard of the first member, and that nobody has heard of. */
-    GrpcTransport joining(int node, Security security) {
+    TcpTransport joining(int node, Security security) {
         var own = new PeerAddress(host(node), Ports.free());
         var first = Map.of(new NodeId(1), at(1));
         var joining = start(new TransportSettings(
@@ -78,8 +78,8 @@ final class CertifiedNodes implements AutoCloseable {
         return joining;
     }
 
-    private GrpcTransport start(TransportSettings settings) {
-        var transport = new GrpcTransport(settings);
+    private TcpTransport start(TransportSettings settings) {
+        var transport = new TcpTransport(settings);
         running.add(transport);
         transport.start(heard(settings.self().number()));
         return transport;
@@ -101,7 +101,7 @@ final class CertifiedNodes implements AutoCloseable {
     }
 
     /** Sends until a message has arrived. */
-    void awaitReached(GrpcTransport from, int to) {
+    void awaitReached(TcpTransport from, int to) {
         var message = number(heard(to).letters().size());
         Loopback.await("node " + to + " to hear", Duration.ofSeconds(30), () -> {
             from.send(new NodeId(to), message);
@@ -115,6 +115,6 @@ final class CertifiedNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        running.forEach(GrpcTransport::close);
+        running.forEach(TcpTransport::close);
     }
 }

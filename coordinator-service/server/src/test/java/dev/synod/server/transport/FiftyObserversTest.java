@@ -64,7 +64,7 @@ final class FiftyObserversTest {
 
     @Test
     void eachObserverIsTold() {
-        GrpcTransport one = join();
+        TcpTransport one = join();
         List<PeerMessage> messages = IntStream.rangeClosed(1, MESSAGES).mapToObj(FiftyObserversTest::chosen).toList();
         long before = busy();
         long start = System.nanoTime();
@@ -82,8 +82,8 @@ final class FiftyObserversTest {
         assertThat(one.dropped()).isZero();
     }
 
-    private GrpcTransport join() {
-        GrpcTransport one = network.start(network.alone(ONE), new Heard());
+    private TcpTransport join() {
+        TcpTransport one = network.start(network.alone(ONE), new Heard());
         empty = used();
         for (int observer = 0; observer < OBSERVERS; observer++) {
             RawSender sender = new RawSender(network.at(ONE));

@@ -36,7 +36,7 @@ final class KilledProcessTest {
 
     @Test
     void aKilledProcessIsLostLongBeforePatienceRunsOutAndItsSuccessorIsReached() throws Exception {
-        GrpcTransport one = network.join(ONE, heard);
+        TcpTransport one = network.join(ONE, heard);
         Process first = process();
         try {
             awaitEcho(one, 1);
@@ -60,7 +60,7 @@ final class KilledProcessTest {
         }
     }
 
-    private void awaitEcho(GrpcTransport one, long number) {
+    private void awaitEcho(TcpTransport one, long number) {
         PeerMessage message = new PeerMessage.Consensus(new Message.CatchUp(new Slot(number)));
         network.await("an echo of " + number, () -> {
             one.send(TWO, message);

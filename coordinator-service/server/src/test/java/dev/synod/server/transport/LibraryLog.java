@@ -1,37 +1,27 @@
 package dev.synod.server.transport;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the transport's libraries log at info and above. */
-final class LibraryLog extends Handler {
+final class LibraryLog {
 
-    private final Logger root = Logger.getLogger("");
-    private final Queue<String> lines = new ConcurrentLinkedQueue<>();
+    private final Logger netty = (Logger) LoggerFactory.getLogger("io.netty");
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
     LibraryLog() {
-        root.addHandler(this);
+        netty.setLevel(Level.INFO);
+        netty.addAppender(lines);
+        lines.start();
     }
-
-    @Override
-    public void publish(LogRecord line) {
-        if (String.valueOf(line.getLoggerName()).startsWith("io.")) {
-            lines.add(line.getLoggerName() + " " + line.getMessage());
-        }
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
 
     List<String> end() {
-        root.removeHandler(this);
-        return List.copyOf(lines);
+        netty.detachAppender(lines);
+        netty.setLevel(null);
+        return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 }

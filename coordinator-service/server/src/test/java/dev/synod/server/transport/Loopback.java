@@ -22,7 +22,7 @@ final class Loopback implements TransportContract.Network {
     static final String HOST = "127.0.0.1";
 
     private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
-    private final Map<NodeId, GrpcTransport> running = new HashMap<>();
+    private final Map<NodeId, TcpTransport> running = new HashMap<>();
 
     Loopback() {
         for (int node = 1; node <= 3; node++) {
@@ -51,20 +51,20 @@ final class Loopback implements TransportContract.Network {
         return new TransportSettings("test", self, at(self), Map.of(), Security.PLAINTEXT);
     }
 
-    GrpcTransport start(TransportSettings settings, Transport.Inbox inbox) {
-        GrpcTransport transport = new GrpcTransport(settings);
+    TcpTransport start(TransportSettings settings, Transport.Inbox inbox) {
+        TcpTransport transport = new TcpTransport(settings);
         running.put(settings.self(), transport);
         transport.start(inbox);
         return transport;
     }
 
     @Override
-    public GrpcTransport join(NodeId node, Transport.Inbox inbox) {
+    public TcpTransport join(NodeId node, Transport.Inbox inbox) {
         return start(settings(node, "test"), inbox);
     }
 
     @Override
-    public GrpcTransport visit(NodeId node, Transport.Inbox inbox) {
+    public TcpTransport visit(NodeId node, Transport.Inbox inbox) {
         return start(
                 new TransportSettings(
                         "test", node, Role.OBSERVER, 0, Optional.empty(), Map.of(), Security.PLAINTEXT),
@@ -94,6 +94,6 @@ final class Loopback implements TransportContract.Network {
 
     @Override
     public void close() {
-        running.values().forEach(GrpcTransport::close);
+        running.values().forEach(TcpTransport::close);
     }
 }

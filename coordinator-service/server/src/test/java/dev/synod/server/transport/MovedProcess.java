@@ -27,7 +27,7 @@ final class MovedProcess {
             NameCache.keepBriefly();
         }
         int port = Ports.free();
-        try (GrpcTransport one = new GrpcTransport(settings(
+        try (TcpTransport one = new TcpTransport(settings(
                 ONE, new PeerAddress("127.0.0.1", 0), Map.of(TWO, new PeerAddress(MovingHost.NAME, port))))) {
             one.start(new Heard());
             reach(one, new PeerAddress("127.0.0.1", port));
@@ -36,9 +36,9 @@ final class MovedProcess {
         }
     }
 
-    private static Duration reach(GrpcTransport one, PeerAddress address) {
+    private static Duration reach(TcpTransport one, PeerAddress address) {
         Heard heard = new Heard();
-        try (GrpcTransport two = new GrpcTransport(settings(TWO, address, Map.of()))) {
+        try (TcpTransport two = new TcpTransport(settings(TWO, address, Map.of()))) {
             two.start(heard);
             return Loopback.await("the peer at " + address, Duration.ofMinutes(1), () -> {
                 one.send(TWO, MESSAGE);

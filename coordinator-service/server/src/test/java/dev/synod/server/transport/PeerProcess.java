@@ -13,7 +13,7 @@ final class PeerProcess {
 
     /** Arguments: its own address, and node 1's. */
     public static void main(String[] args) throws IOException {
-        GrpcTransport transport = new GrpcTransport(new TransportSettings(
+        TcpTransport transport = new TcpTransport(new TransportSettings(
                 "test",
                 new NodeId(2),
                 PeerAddress.parse(args[0]),

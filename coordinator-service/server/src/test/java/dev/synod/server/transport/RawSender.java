@@ -1,29 +1,21 @@
 package dev.synod.server.transport;
 
 import dev.synod.node.PeerMessage;
-import dev.synod.server.transport.v1.PeersGrpc;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.protobuf.ProtoUtils;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 
-/** Somebody who speaks gRPC to a node's port, and otherwise sends what it likes. */
-final class RawSender extends ClientCall.Listener<Wire.Welcome> implements AutoCloseable {
+/** Somebody who sends frames to a node's port, and otherwise sends what it likes. */
+final class RawSender implements AutoCloseable {
 
     private static final int MANY = 100_000;
 
@@ -33,33 +25,45 @@ final class RawSender extends ClientCall.Listener<Wire.Welcome> implements AutoC
     /** Completes with the first welcome. */
     final CompletableFuture<Wire.Welcome> welcome = new CompletableFuture<>();
 
-    /** Completes when the node ends the stream. */
-    final CompletableFuture<Status> end = new CompletableFuture<>();
+    /** Completes when the node ends the stream; with an empty farewell if it sent none. */
+    final CompletableFuture<Wire.Farewell> end = new CompletableFuture<>();
 
-    private final ManagedChannel channel;
-    private final ClientCall<byte[], Wire.Welcome> call;
+    private final Socket socket;
+    private final RawFrames frames;
+    private final Semaphore wanted;
 
-    /** On a connection of its own. */
     RawSender(PeerAddress address) {
-        this(channel(address), MANY);
+        this(address, MANY);
     }
 
-    /** One stream of several on a connection; reads only so many welcomes. */
-    RawSender(ManagedChannel channel, int welcomes) {
-        this.channel = channel;
-        MethodDescriptor<byte[], Wire.Welcome> method = PeersGrpc.getConverseMethod()
-                .toBuilder(new Bytes(), ProtoUtils.marshaller(Wire.Welcome.getDefaultInstance()))
-                .build();
-        call = channel.newCall(method, CallOptions.DEFAULT);
-        call.start(this, new Metadata());
-        call.request(welcomes);
+    /** Reads only so many welcomes. */
+    RawSender(PeerAddress address, int welcomes) {
+        try {
+            socket = new Socket(address.host(), address.port());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        frames = new RawFrames(socket);
+        wanted = new Semaphore(welcomes);
+        frames.write("SYND".getBytes(StandardCharsets.US_ASCII));
+        Thread.startVirtualThread(this::listen);
     }
 
-    static ManagedChannel channel(PeerAddress address) {
-        return NettyChannelBuilder.forAddress(address.host(), address.port(), InsecureChannelCredentials.create())
-                .proxyDetector(target -> null)
-                .maxInboundMessageSize(TransportContext.LARGEST_PARCEL)
-                .build();
+    private void listen() {
+        try {
+            while (!end.isDone()) {
+                wanted.acquireUninterruptibly();
+                var message = Wire.Welcome.parseFrom(frames.read());
+                if (message.hasFarewell()) {
+                    end.complete(message.getFarewell());
+                } else {
+                    welcomes.add(message);
+                    welcome.complete(message);
+                }
+            }
+        } catch (IOException closed) {
+            end.complete(Wire.Farewell.getDefaultInstance());
+        }
     }
 
     static Wire.Parcel greeting(Wire.Role role, int from, int to) {
@@ -71,7 +75,7 @@ final class RawSender extends ClientCall.Listener<Wire.Welcome> implements AutoC
 
     /** Reads everything from now on, after a limit on what to read. */
     void read() {
-        call.request(MANY);
+        wanted.release(MANY);
     }
 
     /** What the welcomes brought. */
@@ -93,47 +97,25 @@ final class RawSender extends ClientCall.Listener<Wire.Welcome> implements AutoC
     }
 
     void send(byte[] bytes) {
-        call.sendMessage(bytes);
+        frames.send(bytes);
     }
 
     void send(Wire.Parcel parcel) {
         send(parcel.toByteArray());
     }
 
-    void halfClose() {
-        call.halfClose();
+    /** Sends a length and bytes that need not fit it, and no sign of life after them. */
+    void write(int length, byte[] bytes) {
+        frames.write(ByteBuffer.allocate(Integer.BYTES + bytes.length).putInt(length).put(bytes).array());
     }
 
-    @Override
-    public void onMessage(Wire.Welcome message) {
-        welcomes.add(message);
-        welcome.complete(message);
-    }
-
-    @Override
-    public void onClose(Status status, Metadata trailers) {
-        end.complete(status);
+    void halfClose() throws IOException {
+        socket.shutdownOutput();
     }
 
     @Override
     public void close() {
-        channel.shutdownNow();
-    }
-
-    private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
-
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
+        frames.close();
+        read();
     }
 }

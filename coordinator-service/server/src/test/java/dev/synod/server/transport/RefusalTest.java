@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -14,8 +15,6 @@ import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
-import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -46,9 +45,11 @@ final class RefusalTest {
     private final CapturedLog log = new CapturedLog();
     private final Loopback network = new Loopback();
     private final Heard heard = new Heard();
+    private final List<RawSender> callers = new ArrayList<>();
 
     @AfterEach
     void tearDown() {
+        callers.forEach(RawSender::close);
         network.close();
         log.close();
     }
@@ -71,10 +72,10 @@ final class RefusalTest {
     void whoCannotBelongHereIsRefusedWithASentence(Wire.Parcel greeting, String sentence) throws Exception {
         network.join(ONE, heard);
 
-        Status end = endOf(greeting);
+        Wire.Farewell end = endOf(greeting);
 
-        assertThat(end.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(end.getDescription()).contains(sentence);
+        assertThat(end.getRefused()).isTrue();
+        assertThat(end.getReason()).contains(sentence);
         assertThat(log.lines(Level.WARN, sentence)).hasSize(1);
         assertThat(heard.letters()).isEmpty();
         assertThat(heard.losses()).as("a stranger cannot be lost").isEmpty();
@@ -84,7 +85,7 @@ final class RefusalTest {
     void aStreamThatBeginsWithoutAGreetingIsRefused() throws Exception {
         network.join(ONE, heard);
 
-        assertThat(endOf(PARCEL).getDescription()).contains("only nodes of Synod may use synod.peer.port");
+        assertThat(endOf(PARCEL).getReason()).contains("only nodes of Synod may use synod.peer.port");
         assertThat(heard.letters()).isEmpty();
     }
 
@@ -151,7 +152,7 @@ final class RefusalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"GET / HTTP/1.1\r\nHost: synod\r\n\r\n", "\0\0\0 no protocol that anybody knows of \n"})
-    void whoSpeaksNoHttp2IsDisconnectedInSilence(String bytes) throws Exception {
+    void whoSpeaksAnotherProtocolIsDisconnectedInSilence(String bytes) throws Exception {
         LibraryLog library = new LibraryLog();
         network.join(ONE, heard);
         PeerAddress address = network.at(ONE);
@@ -189,6 +190,61 @@ final class RefusalTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-1, Integer.MAX_VALUE, TransportContext.LARGEST_PARCEL + 1})
+    void aFrameThatIsTooLargeEndsOnlyItsStream(int length) throws Exception {
+        network.start(network.alone(ONE), heard);
+        var other = greet(Wire.Role.MEMBER, 2);
+        var sender = greet(Wire.Role.OBSERVER, 77);
+
+        sender.write(length, new byte[1]);
+
+        assertThat(sender.end.get(10, TimeUnit.SECONDS).getReason()).contains("bytes is too large");
+        other.send(PARCEL);
+        network.await("the other's message", () -> heard.has(MESSAGE));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100000, is too large", "100, no sign of life"})
+    void aGreetingMayBeNeitherLargeNorLate(int length, String reason) throws Exception {
+        network.start(network.alone(ONE), heard);
+        try (var stranger = new RawSender(network.at(ONE))) {
+            stranger.write(length, new byte[1]);
+
+            assertThat(stranger.end.get(20, TimeUnit.SECONDS).getReason()).contains(reason);
+        }
+    }
+
+    @Test
+    void theOldestStrangerMakesRoomForAMember() throws Exception {
+        network.start(network.alone(ONE), heard);
+        for (int stranger = 0; stranger < PeerServer.MOST_STRANGERS; stranger++) {
+            callers.add(new RawSender(network.at(ONE)));
+        }
+
+        greet(Wire.Role.MEMBER, 2).welcome.get(10, TimeUnit.SECONDS);
+
+        assertThat(callers.getFirst().end.get(10, TimeUnit.SECONDS).getReason()).as("not for its silence").isEmpty();
+    }
+
+    /** Together they announce 15 GB. */
+    @Test
+    void observersThatNeverFinishTheirFramesTakeNoRoomFromMembers() throws Exception {
+        network.start(network.alone(ONE), heard);
+        for (int observer = 0; observer < 900; observer++) {
+            var sender = greet(Wire.Role.OBSERVER, 10_000 + observer);
+            sender.welcome.get(10, TimeUnit.SECONDS);
+            sender.write(TransportContext.LARGEST_PARCEL, new byte[1]);
+        }
+        var large = new PeerMessage.Consensus(
+                new Message.Chosen(new Slot(1), List.of(new Decree.Payload(new byte[1 << 20])), new Slot(1)));
+
+        greet(Wire.Role.MEMBER, 2).send(Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(large)).build());
+
+        network.await("the member's message", () -> heard.has(large));
+        assertThat(heard.losses()).isEmpty();
+    }
+
     @Test
     void aSecondProcessWithTheSameIdEndsTheFirstOnesStream() throws Exception {
         network.join(ONE, heard);
@@ -199,10 +255,10 @@ final class RefusalTest {
             second.send(RawSender.greeting(1, "test", 2, 1));
             second.welcome.get(10, TimeUnit.SECONDS);
 
-            Status end = first.end.get(10, TimeUnit.SECONDS);
+            Wire.Farewell end = first.end.get(10, TimeUnit.SECONDS);
 
-            assertThat(end.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-            assertThat(end.getDescription()).contains("two processes have the same synod.node.id");
+            assertThat(end.getRefused()).isTrue();
+            assertThat(end.getReason()).contains("two processes have the same synod.node.id");
             assertThat(second.end).isNotDone();
             assertThat(heard.losses()).as("node 2 is connected").isEmpty();
         }
@@ -225,7 +281,7 @@ final class RefusalTest {
             if (welcome) {
                 assertThat(sender.welcome.get(10, TimeUnit.SECONDS)).isNotNull();
             } else {
-                assertThat(sender.end.get(10, TimeUnit.SECONDS).getDescription())
+                assertThat(sender.end.get(10, TimeUnit.SECONDS).getReason())
                         .isEqualTo("node 4 belongs to another cluster of the same name, which was founded apart from"
                                 + " that of node 1. Give each cluster its own synod.cluster.id, or start one of the"
                                 + " nodes with an empty data directory");
@@ -252,29 +308,28 @@ final class RefusalTest {
     @Test
     void whereItIsCrowdedAnObserverIsTurnedAwayAndAMemberIsNot() throws Exception {
         network.start(network.alone(ONE), heard);
-        ManagedChannel channel = RawSender.channel(network.at(ONE));
-        try (var all = new RawSender(channel, 1)) {
+        try (var all = new RawSender(network.at(ONE))) {
             all.send(RawSender.greeting(Wire.Role.OBSERVER, 10_000, 1));
             List<RawSender> observers = new ArrayList<>(List.of(all));
             for (int observer = 1; observer < PeerServer.MOST_WITH_AN_OBSERVER; observer++) {
-                observers.add(greet(channel, Wire.Role.OBSERVER, 10_000 + observer));
+                observers.add(greet(Wire.Role.OBSERVER, 10_000 + observer));
+                observers.getLast().welcome.get(10, TimeUnit.SECONDS);
             }
-            network.await("all of them", () -> observers.stream().allMatch(each -> each.welcome.isDone()));
 
-            Status refused = greet(channel, Wire.Role.OBSERVER, 9_999).end.get(10, TimeUnit.SECONDS);
-            assertThat(refused.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-            assertThat(refused.getDescription()).contains("node 1 has 1000 open streams already");
+            Wire.Farewell refused = greet(Wire.Role.OBSERVER, 9_999).end.get(10, TimeUnit.SECONDS);
+            assertThat(refused.getRefused()).isTrue();
+            assertThat(refused.getReason()).contains("node 1 has 1000 open streams already");
 
             for (int member = 0; member < PeerServer.MOST - PeerServer.MOST_WITH_AN_OBSERVER; member++) {
-                greet(channel, Wire.Role.MEMBER, 100 + member).welcome.get(10, TimeUnit.SECONDS);
+                greet(Wire.Role.MEMBER, 100 + member).welcome.get(10, TimeUnit.SECONDS);
             }
-            Status last = greet(channel, Wire.Role.MEMBER, 99).end.get(10, TimeUnit.SECONDS);
-            assertThat(last.getDescription()).contains("open streams already");
+            Wire.Farewell last = greet(Wire.Role.MEMBER, 99).end.get(10, TimeUnit.SECONDS);
+            assertThat(last.getReason()).contains("open streams already");
 
-            all.read(); // signs of life that wait to be read come before the end
             all.halfClose();
-            assertThat(all.end.get(10, TimeUnit.SECONDS).isOk()).isTrue();
-            assertThat(greet(channel, Wire.Role.MEMBER, 99).welcome.get(10, TimeUnit.SECONDS))
+            assertThat(all.end.get(10, TimeUnit.SECONDS).getReason()).isEmpty();
+            network.await("the loss", () -> !heard.losses().isEmpty());
+            assertThat(greet(Wire.Role.MEMBER, 99).welcome.get(10, TimeUnit.SECONDS))
                     .as("a place is free again").isNotNull();
         }
     }
@@ -305,8 +360,9 @@ final class RefusalTest {
                 release);
     }
 
-    private static RawSender greet(ManagedChannel channel, Wire.Role role, int from) {
-        RawSender sender = new RawSender(channel, 1);
+    private RawSender greet(Wire.Role role, int from) {
+        RawSender sender = new RawSender(network.at(ONE));
+        callers.add(sender);
         sender.send(RawSender.greeting(role, from, 1));
         return sender;
     }
@@ -327,7 +383,7 @@ final class RefusalTest {
         assertThat(log.lines(Level.WARN, "")).hasSize(1);
     }
 
-    private Status endOf(Wire.Parcel first) throws Exception {
+    private Wire.Farewell endOf(Wire.Parcel first) throws Exception {
         try (RawSender sender = new RawSender(network.at(ONE))) {
             sender.send(first);
             return sender.end.get(10, TimeUnit.SECONDS);

@@ -66,7 +66,7 @@ final class RotationTest {
     }
 
     /** Two renewals, of the caller's and the called, each open a new connection. */
-    private void sendUntilReopened(GrpcTransport from, Runnable renewal) {
+    private void sendUntilReopened(TcpTransport from, Runnable renewal) {
         int opened = opened();
         renewal.run();
         Loopback.await("another connection", Duration.ofSeconds(30), () -> {

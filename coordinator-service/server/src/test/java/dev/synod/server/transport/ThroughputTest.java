@@ -59,7 +59,7 @@ final class ThroughputTest {
     @Test
     void roundTripOfOneMessage() {
         Semaphore back = new Semaphore(0);
-        GrpcTransport one = network.join(ONE, new Receiving(back::release));
+        TcpTransport one = network.join(ONE, new Receiving(back::release));
         Returning echo = new Returning();
         echo.out = network.join(TWO, echo);
         awaitReached(1, 2);
@@ -81,7 +81,7 @@ final class ThroughputTest {
 
     private Duration flood(int messages, LongFunction<Message> message) {
         AtomicLong received = new AtomicLong();
-        GrpcTransport one = network.join(ONE, new Receiving(() -> {}));
+        TcpTransport one = network.join(ONE, new Receiving(() -> {}));
         network.join(TWO, new Receiving(received::incrementAndGet));
         awaitReached(1, 2);
         long start = System.nanoTime();

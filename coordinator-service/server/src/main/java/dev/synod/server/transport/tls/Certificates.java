@@ -1,14 +1,14 @@
 package dev.synod.server.transport.tls;
 
-import io.grpc.ChannelCredentials;
-import io.grpc.ServerCredentials;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.TlsServerCredentials;
-import io.grpc.util.AdvancedTlsX509KeyManager;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 
 /**
  * The certificates of this node, which may change while it runs. New connections use the newest ones.
@@ -17,24 +17,20 @@ import java.util.function.Consumer;
  */
 public final class Certificates {
 
-    private final AdvancedTlsX509KeyManager own = new AdvancedTlsX509KeyManager();
+    private volatile Credentials own;
     private final ReloadingTrustManager trust;
     private volatile Runnable renewed = () -> {};
 
     public Certificates(Credentials first) {
         trust = new ReloadingTrustManager(first.roots());
-        show(first);
+        own = first;
     }
 
     /** Uses these credentials for all new connections. */
     public void renew(Credentials newest) {
         trust.renew(newest.roots());
-        show(newest);
+        own = newest;
         renewed.run();
-    }
-
-    private void show(Credentials shown) {
-        own.updateIdentityCredentials(shown.chain().toArray(X509Certificate[]::new), shown.key());
     }
 
     /**
@@ -47,17 +43,34 @@ public final class Certificates {
         trust.tell(refused);
     }
 
-    public ServerCredentials incoming() {
-        return TlsServerCredentials.newBuilder()
-                .keyManager(own)
-                .trustManager(trust)
-                .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
-                .build();
+    /** For one incoming connection. */
+    public SSLEngine incoming() {
+        var engine = context().createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setNeedClientAuth(true);
+        engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+        return engine;
     }
 
-    /** For outgoing connections. They also check that the peer's certificate is valid for the host. */
-    public ChannelCredentials outgoing() {
-        return TlsChannelCredentials.newBuilder().keyManager(own).trustManager(trust).build();
+    /** For one outgoing connection. It also checks that the peer's certificate is valid for the host. */
+    public SSLEngine outgoing(String host, int port) {
+        var engine = context().createSSLEngine(host, port);
+        engine.setUseClientMode(true);
+        var parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    /** A new one for each connection: a resumed session would skip the check of the certificates. */
+    private SSLContext context() {
+        try {
+            var context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {new OwnKey(own)}, new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every JDK has TLS", impossible);
+        }
     }
 
     /** Why a caller's certificate is refused, or no longer valid; empty if it is accepted. */

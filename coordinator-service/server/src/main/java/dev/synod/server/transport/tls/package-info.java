@@ -1,7 +1,7 @@
 /**
  * Certificates of nodes, and the check that a node's certificate fits its id.
  *
- * <p>Door: {@link Certificates}; {@link PeerAuthentication}. Imports: {@code paxos}, grpc.
+ * <p>Door: {@link Certificates}; {@link PeerAuthentication}. Imports: {@code paxos}.
  *
  * <p>Read first: {@link PeerAuthentication}.
  */

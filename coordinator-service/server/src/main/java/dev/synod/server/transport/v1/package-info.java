@@ -1,7 +1,7 @@
 /**
  * Classes that the build generates from {@code peer.proto}.
  *
- * <p>Door: {@link Wire}. Imports: protobuf, grpc.
+ * <p>Door: {@link Wire}. Imports: protobuf.
  *
  * <p>Read first: {@code peer.proto}.
  */

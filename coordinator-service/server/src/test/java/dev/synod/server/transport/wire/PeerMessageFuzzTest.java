@@ -6,7 +6,6 @@ import dev.synod.fuzz.FuzzTarget;
 import dev.synod.node.MessageSize;
 import dev.synod.node.PeerMessage;
 import dev.synod.server.transport.v1.Wire;
-import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +27,7 @@ final class PeerMessageFuzzTest extends FuzzTarget {
 
     @Override
     protected Verdict read(byte[] input) {
-        var parcel = PARCELS.parse(new ByteArrayInputStream(input));
+        var parcel = PARCELS.parse(input);
         var verdict = Verdict.REFUSED;
         for (var wire : parcel.map(Wire.Parcel::getMessagesList).orElse(List.of())) {
             PeerMessage message;

@@ -10,7 +10,6 @@ import dev.synod.node.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.Slot;
 import dev.synod.server.transport.v1.Wire;
-import java.io.ByteArrayInputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -160,7 +159,7 @@ final class PeerMessagesTest {
         Random random = new Random(42);
         int unreadable = 0;
         for (int i = 0; i < 20_000; i++) {
-            Optional<Wire.Parcel> read = PARCELS.parse(new ByteArrayInputStream(damaged(random)));
+            Optional<Wire.Parcel> read = PARCELS.parse(damaged(random));
             unreadable += read.isEmpty() ? 1 : 0;
             read.ifPresent(parcel -> parcel.getMessagesList().forEach(PeerMessagesTest::readOrRefuse));
         }
@@ -190,7 +189,7 @@ final class PeerMessagesTest {
 
     private static PeerMessage throughBytes(PeerMessage message) {
         byte[] bytes = Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(message)).build().toByteArray();
-        Wire.Parcel parcel = PARCELS.parse(new ByteArrayInputStream(bytes)).orElseThrow();
+        Wire.Parcel parcel = PARCELS.parse(bytes).orElseThrow();
         return PeerMessages.fromWire(parcel.getMessages(0));
     }
 
@@ -208,5 +207,4 @@ final class PeerMessagesTest {
                 ? Arrays.stream(kind.getPermittedSubclasses()).flatMap(PeerMessagesTest::records)
                 : Stream.of(kind);
     }
-
 }

@@ -17,15 +17,16 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** What the contract leaves open and gRPC must still do well: losses, reconnecting, slow peers, ports. */
+/** What the contract leaves open and TCP must still do well: losses, reconnecting, slow peers, ports. */
 @ResourceLock(CapturedLog.OF_TRANSPORT)
-final class GrpcTransportTest {
+final class TcpTransportTest {
 
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
@@ -89,9 +90,37 @@ final class GrpcTransportTest {
             two.welcome.get(10, TimeUnit.SECONDS);
             two.halfClose();
 
-            assertThat(two.end.get(10, TimeUnit.SECONDS).isOk()).isTrue();
+            assertThat(two.end.get(10, TimeUnit.SECONDS).getReason()).isEmpty();
             network.await("the loss", () -> heard.losses().contains(TWO));
         }
+    }
+
+    @Test
+    void aCallerThatFallsSilentIsLost() throws Exception {
+        network.start(network.alone(ONE), heard);
+        try (RawSender two = new RawSender(network.at(ONE))) {
+            byte[] greeting = RawSender.greeting(1, "test", 2, 1).toByteArray();
+            two.write(greeting.length, greeting);
+
+            assertThat(two.end.get(20, TimeUnit.SECONDS).getReason()).isEqualTo("no sign of life for 3 s");
+            assertThat(heard.losses()).containsExactly(TWO);
+        }
+    }
+
+    @Test
+    void aFlushOnTheThreadOfTheTransportSendsWhileThatThreadWaits() {
+        TcpTransport one = network.join(ONE, heard);
+        Heard two = new Heard();
+        network.join(TWO, two);
+        awaitReached(1, 2);
+
+        Runnable turn = () -> {
+            one.send(TWO, number(1));
+            one.flush();
+            network.await("the message", () -> two.has(number(1)));
+        };
+
+        assertThat(CompletableFuture.runAsync(turn, one.executor())).succeedsWithin(PATIENT);
     }
 
     @Test
@@ -122,7 +151,7 @@ final class GrpcTransportTest {
     @Test
     void aStreamOnANetworkThatSwallowsEverythingIsGivenUpAndOpenedAgainOnceItHeals() throws Exception {
         try (Relay relay = new Relay(network.at(TWO))) {
-            GrpcTransport one = network.start(
+            TcpTransport one = network.start(
                     settings(ONE, Map.of(TWO, relay.address())), heard);
             Loopback.await("a call before anybody listens", PATIENT, () -> relay.connections() > 0);
             Heard two = new Heard();
@@ -145,7 +174,7 @@ final class GrpcTransportTest {
     void aPeerThatReadsNothingDoesNotHoldTheSenderUpAndHearsTheNewestLater() {
         CountDownLatch reads = new CountDownLatch(1);
         Heard slow = new Heard();
-        GrpcTransport one = network.join(ONE, heard);
+        TcpTransport one = network.join(ONE, heard);
         network.join(TWO, new Waiting(slow, reads));
         awaitReached(1, 2);
         PeerMessage last = number(777);
@@ -166,7 +195,7 @@ final class GrpcTransportTest {
 
     @Test
     void aMessageLargerThanAPeerReadsIsDroppedAndTheStreamLives() {
-        GrpcTransport one = network.join(ONE, heard);
+        TcpTransport one = network.join(ONE, heard);
         Heard two = new Heard();
         network.join(TWO, two);
         awaitReached(1, 2);
@@ -187,7 +216,7 @@ final class GrpcTransportTest {
     void aPortInUseIsASentenceThatNamesTheSetting() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             PeerAddress address = new PeerAddress(Loopback.HOST, taken.getLocalPort());
-            GrpcTransport transport = new GrpcTransport(
+            TcpTransport transport = new TcpTransport(
                     new TransportSettings("test", ONE, address, Map.of(), TransportSettings.Security.PLAINTEXT));
 
             assertThatThrownBy(() -> transport.start(heard))
@@ -199,7 +228,7 @@ final class GrpcTransportTest {
 
     @Test
     void anAddressOfAnotherMachineIsASentenceThatNamesTheSetting() {
-        GrpcTransport transport = new GrpcTransport(new TransportSettings(
+        TcpTransport transport = new TcpTransport(new TransportSettings(
                 "test", ONE, new PeerAddress("192.0.2.1", 7172), Map.of(), TransportSettings.Security.PLAINTEXT));
 
         assertThatThrownBy(() -> transport.start(heard))
@@ -210,7 +239,7 @@ final class GrpcTransportTest {
 
     @Test
     void anAddressThatDoesNotResolveIsASentenceThatNamesTheSetting() {
-        GrpcTransport transport = new GrpcTransport(new TransportSettings(
+        TcpTransport transport = new TcpTransport(new TransportSettings(
                 "test",
                 ONE,
                 new PeerAddress("no-such-host.invalid", 7172),
@@ -225,7 +254,7 @@ final class GrpcTransportTest {
 
     @Test
     void theSystemChoosesThePortWhereItIsLeftOpen() {
-        GrpcTransport transport = network.start(
+        TcpTransport transport = network.start(
                 new TransportSettings(
                         "test", ONE, new PeerAddress(Loopback.HOST, 0), Map.of(), TransportSettings.Security.PLAINTEXT),
                 heard);
@@ -235,7 +264,7 @@ final class GrpcTransportTest {
 
     @Test
     void closingTwiceAndBeforeTheStartIsHarmless() {
-        GrpcTransport never = new GrpcTransport(network.settings(ONE, "test"));
+        TcpTransport never = new TcpTransport(network.settings(ONE, "test"));
         never.send(TWO, number(1));
         never.close();
         never.close();

@@ -6,38 +6,39 @@ import dev.synod.node.Transport;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.tls.Certificates;
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
-import io.netty.channel.EventLoop;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends and receives messages over gRPC. This node opens one stream to each peer that it connects to, and opens it
+ * Sends and receives messages over TCP. This node opens one stream to each peer that it connects to, and opens it
  * again when it ends. Other nodes open streams to this one; it answers them over the same stream.
  *
  * <p>One thread does all of it. Messages that the node's loop sends while that thread is busy are sent together. So the
  * busier a node is, the less a message costs.
  */
-public final class GrpcTransport implements Transport, AutoCloseable {
+public final class TcpTransport implements Transport, AutoCloseable {
 
     private static final Duration LEAVING = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(GrpcTransport.class);
+    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
     private final TransportSettings settings;
     private final TransportContext transport;
@@ -45,13 +46,17 @@ public final class GrpcTransport implements Transport, AutoCloseable {
     private final InboxReference inbox = new InboxReference();
     private final PeerServer peerServer;
     private final PeerConnections connections;
-    private Optional<Server> server = Optional.empty();
 
-    public GrpcTransport(TransportSettings settings) {
-        QUIETED.forEach(logger -> logger.setLevel(Level.SEVERE));
+    /** The port and its connections. An event loop that ends does not always close them. */
+    private final ChannelGroup incoming;
+
+    private Optional<Channel> server = Optional.empty();
+
+    public TcpTransport(TransportSettings settings) {
         this.settings = settings;
-        threads = new MultiThreadIoEventLoopGroup(1, GrpcTransport::thread, NioIoHandler.newFactory());
+        threads = new MultiThreadIoEventLoopGroup(1, TcpTransport::thread, NioIoHandler.newFactory());
         transport = new TransportContext(settings, threads.next(), inbox);
+        incoming = new DefaultChannelGroup(transport.loop(), true);
         peerServer = new PeerServer(transport);
         connections = new PeerConnections(transport);
         connections.call(settings.peers());
@@ -84,12 +89,24 @@ public final class GrpcTransport implements Transport, AutoCloseable {
     }
 
     private void listen(PeerAddress address) {
-        try {
-            server = Optional.of(listener(address).start());
-        } catch (IOException e) {
+        var bound = new ServerBootstrap()
+                .group(threads)
+                .channel(NioServerSocketChannel.class)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        peerServer.opened(channel);
+                        incoming.add(channel);
+                    }
+                })
+                .bind(new InetSocketAddress(address.host(), address.port()))
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
             close();
-            throw new CannotListenException(address, e);
+            throw new CannotListenException(address, bound.cause());
         }
+        incoming.add(bound.channel());
+        server = Optional.of(bound.channel());
     }
 
     private static Thread thread(Runnable work) {
@@ -98,28 +115,9 @@ public final class GrpcTransport implements Transport, AutoCloseable {
         return thread;
     }
 
-    private Server listener(PeerAddress address) {
-        EventLoop loop = threads.next();
-        return NettyServerBuilder.forAddress(
-                        new InetSocketAddress(address.host(), address.port()),
-                        settings.security().incoming())
-                .bossEventLoopGroup(loop)
-                .workerEventLoopGroup(loop)
-                .channelFactory(() -> TlsDetection.listening(transport))
-                .directExecutor()
-                .maxInboundMessageSize(TransportContext.LARGEST_PARCEL)
-                .handshakeTimeout(5, TimeUnit.SECONDS)
-                .keepAliveTime(2, TimeUnit.SECONDS)
-                .keepAliveTimeout(2, TimeUnit.SECONDS)
-                .permitKeepAliveTime(1, TimeUnit.SECONDS)
-                .permitKeepAliveWithoutCalls(true)
-                .addService(peerServer.service())
-                .build();
-    }
-
     /** The port that this node listens on, also if the system chose it; empty if it does not listen. */
     public Optional<Integer> port() {
-        return server.map(Server::getPort);
+        return server.map(channel -> ((InetSocketAddress) channel.localAddress()).getPort());
     }
 
     /** Sends the message if there is a stream to or from that node. Otherwise drops it. */
@@ -128,6 +126,24 @@ public final class GrpcTransport implements Transport, AutoCloseable {
         if (!connections.send(to, message) && !peerServer.send(to, message)) {
             transport.dropped().increment();
         }
+    }
+
+    @Override
+    public void flush() {
+        if (transport.loop().inEventLoop()) { // else that thread is sending already
+            transport.flush();
+        }
+    }
+
+    /** The thread that reads and writes all connections. It drops its tasks once the transport is closed. */
+    public Executor executor() {
+        return task -> {
+            if (transport.loop().inEventLoop()) {
+                transport.after(Duration.ZERO, task); // else tasks that ask for the next keep it from reading
+            } else {
+                transport.soon(task);
+            }
+        };
     }
 
     /** Ignores nodes whose address {@link PeerAddress#parse} cannot read. */
@@ -187,34 +203,9 @@ public final class GrpcTransport implements Transport, AutoCloseable {
         if (threads.isShuttingDown()) {
             return;
         }
-        server.ifPresent(Server::shutdownNow);
-        threads.submit(connections::close).syncUninterruptibly();
-        try {
-            awaitClosed();
-        } catch (InterruptedException e) {
-            // The thread should end at once; the operating system closes the remaining connections.
-            Thread.currentThread().interrupt();
-        }
         long millis = LEAVING.toMillis();
+        threads.submit(connections::close).awaitUninterruptibly(millis);
+        incoming.close().awaitUninterruptibly(millis);
         threads.shutdownGracefully(0, millis, TimeUnit.MILLISECONDS).awaitUninterruptibly(millis);
     }
-
-    private void awaitClosed() throws InterruptedException {
-        if (server.isPresent()) {
-            server.get().awaitTermination(LEAVING.toMillis(), TimeUnit.MILLISECONDS);
-        }
-        connections.awaitClosed(LEAVING);
-    }
-
-    /**
-     * Loggers of gRPC that write stack traces for events that this package logs in one line. They are stored here
-     * because java.util.logging forgets the level of a logger without references.
-     */
-    private static final List<java.util.logging.Logger> QUIETED = List.of(
-            // Each failed attempt to resolve a host name: usual while a cluster starts.
-            java.util.logging.Logger.getLogger("io.grpc.internal.ManagedChannelImpl"),
-            // Each connection that ends before all messages were sent, for example to a killed observer.
-            java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler"),
-            // Each connection of a client that does not speak HTTP/2, such as a browser or a port scanner.
-            java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerTransport.connections"));
 }
