@@ -64,20 +64,19 @@ class SaboteurTest {
     private static long caughtAt(Saboteur saboteur) {
         return switch (saboteur) {
             case FORGETS_KEYS, FORGETS_VOTES, REUSES_AN_ID, TWO_FACED -> 2;
-            case ANSWERS_BEFORE_PERSISTING, COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
-            case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, OBSERVERS_ASK_NOBODY -> 4;
-            case ACCEPTS_BELOW_ITS_PROMISE -> 6;
-            case SHOWS_TWO_HOLDERS -> 7;
-            case SPEAKS_FOR_A_LOST_DISK -> 9;
-            case INVENTS_EVENTS, LOSES_EVENTS -> 13;
+            case ANSWERS_BEFORE_PERSISTING, COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL -> 3;
+            case SHOWS_TWO_LEADERS -> 3;
+            case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
+            case CROSSES_QUEUES -> 5;
+            case ENDS_BY_GARBAGE, FORGETS_WHAT_IS_TRUNCATED, RUNS_TWICE -> 6;
+            case TAKES_ASKED_FOR_PROMISED -> 12;
             case APPLIES_OTHERWISE -> 14;
             case GOVERNS_AT_ONCE -> 21;
             case REOPENS_ITS_BALLOT -> 28;
-            case ENDS_BY_GARBAGE -> 31;
-            case TAKES_ASKED_FOR_PROMISED -> 74;
+            case EXCLUDES_SLOW_SYNCS -> 53;
+            case SPEAKS_FOR_A_LOST_DISK -> 77;
             case SENDS_ALL_AT_ONCE -> 78;
-            case EXCLUDES_SLOW_SYNCS -> 251;
-            case FORGETS_AGES -> 216;
+            case FORGETS_AGES -> 264;
             case READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 320;
             default -> 1;
         };
