@@ -220,8 +220,8 @@ final class SnapshotService {
     }
 
     /**
-     * Returns the state as it is now, for a background thread. Until {@link DecreeDelivery#resume}, the loop delivers no
-     * decrees. It goes on voting, so the presidency does not depend on the size of the state.
+     * Returns the state as it is now, for a background thread. Until {@link DecreeDelivery#resume}, the loop delivers
+     * no decrees. It goes on voting, so the presidency does not depend on the size of the state.
      */
     private SnapshotContents still() {
         consensus.delivery().pause();

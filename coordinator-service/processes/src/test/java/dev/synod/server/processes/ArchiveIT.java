@@ -143,6 +143,8 @@ class ArchiveIT {
             president.start().awaitReady(ClusterOfProcesses.START);
             int published = publisher.publish(100);
 
+            // Before that, a node answers without its archive, whether that is open or not.
+            cluster.nodes().forEach(node -> Await.until("trimmed", SOON, () -> firstKept(node) > 1));
             cluster.nodes().forEach(ArchiveIT::awaitOpen);
             cluster.nodes().forEach(node -> assertThat(readAll(node)).isEqualTo(numbers(published)));
             var each = published + "|" + published + "|" + published;

@@ -60,6 +60,8 @@ class OperatingIT {
             var page = "/actuator/prometheus";
             // This is a request, too, which the next answer counts.
             Await.until("answers", ClusterOfProcesses.START, () -> instance.statusOf(page) == 200);
+            // The JVM has this meter only after its first collection.
+            Await.until("collects", ClusterOfProcesses.START, () -> instance.get(page).body().contains("jvm_gc_pause"));
             scraped = instance.get(page).body();
             instance.kill();
         }
