@@ -184,6 +184,13 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Micrometer's annotations name its constants. Without it, the compiler warns when ErrorProne reads them. -->
+    <dependency>
+      <groupId>com.google.code.findbugs</groupId>
+      <artifactId>jsr305</artifactId>
+      <version>3.0.2</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Makes an authority and certificates for the tests of peer TLS. -->
     <dependency>
       <groupId>io.netty</groupId>
