@@ -377,6 +377,10 @@ final class ClusterMaintenance {
         return snapshots.room();
     }
 
+    void failSnapshotRequests() {
+        snapshotRequests.failAll();
+    }
+
     void takeSnapshot(CompletableFuture<Snapshot> wanted) {
         obstacle().ifPresentOrElse(
                         reason -> wanted.completeExceptionally(new IllegalStateException(reason)),

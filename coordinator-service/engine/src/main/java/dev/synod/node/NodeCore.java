@@ -458,6 +458,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     /** Ends all pending requests as if their time limits were over, because no more turns will come. */
     void failPendingRequests() {
         timeouts.runAll();
+        maintenance.failSnapshotRequests();
     }
 
     // ---- status

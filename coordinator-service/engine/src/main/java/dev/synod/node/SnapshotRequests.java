@@ -17,6 +17,7 @@ final class SnapshotRequests {
     private final NodeClock clock;
     private final List<CompletableFuture<Snapshot>> waiting = new ArrayList<>();
     private long restEnds;
+    private boolean isMaking;
 
     SnapshotRequests(SnapshotService snapshots, NodeClock clock) {
         this.snapshots = snapshots;
@@ -29,18 +30,25 @@ final class SnapshotRequests {
         serve();
     }
 
-    /** Makes one snapshot for all that wait, if the rest is over. */
+    /** Makes one snapshot for all that wait, if the rest is over. It also serves those that come while it is made. */
     void serve() {
-        if (waiting.isEmpty() || clock.nanos() - restEnds < 0) {
+        if (waiting.isEmpty() || isMaking || clock.nanos() - restEnds < 0) {
             return;
         }
-        var served = List.copyOf(waiting);
-        waiting.clear();
+        isMaking = true;
         long begun = clock.nanos();
         snapshots.make(snapshot -> {
             long now = clock.nanos();
-            restEnds = now + Math.max(restEnds - now, REST * (now - begun));
-            served.forEach(made -> made.complete(snapshot));
+            restEnds = now + REST * (now - begun);
+            isMaking = false;
+            waiting.forEach(made -> made.complete(snapshot));
+            waiting.clear();
         });
+    }
+
+    /** Tells all that wait that the node has ended. */
+    void failAll() {
+        waiting.forEach(made -> made.completeExceptionally(new IllegalStateException("the node has ended")));
+        waiting.clear();
     }
 }

@@ -40,6 +40,10 @@ class PausedDeliveryTest {
         return node.submit(new Command.WithContext(told, publish), WITHIN);
     }
 
+    private List<CompletableFuture<Answer<Outcome>>> publishPastASnapshot(Node node) {
+        return Stream.generate(() -> publish(node, session, CausalContext.EMPTY)).limit(150).toList();
+    }
+
     private LamportClock time(CompletableFuture<Answer<Outcome>> published) {
         return table.wait(published) instanceof Answer.Done<Outcome> done
                         && done.value() instanceof Outcome.Published(var events)
@@ -52,9 +56,7 @@ class PausedDeliveryTest {
     void aPresidentDoesNotLowerTheTimesOfEventsThatItHasNotApplied() {
         var other = table.openSession();
         table.holdBackground(president.status().self());
-        var published = Stream.generate(() -> publish(follower, session, CausalContext.EMPTY))
-                .limit(150)
-                .toList();
+        var published = publishPastASnapshot(follower);
         var last = time(published.getLast());
         assertThat(president.status().appliedThrough()).isLessThan(follower.status().appliedThrough());
 
@@ -69,9 +71,7 @@ class PausedDeliveryTest {
     @Test
     void aPresidentDoesNotRenewASessionThatItHasNotApplied() {
         table.holdBackground(president.status().self());
-        var published = Stream.generate(() -> publish(follower, session, CausalContext.EMPTY))
-                .limit(150)
-                .toList();
+        var published = publishPastASnapshot(follower);
         var open = new Command.OpenSession(new ProcessName("b"), Duration.ofHours(1), Map.of(), Optional.empty());
         var opening = follower.submit(open, WITHIN);
         time(published.getLast());
@@ -91,9 +91,7 @@ class PausedDeliveryTest {
     @Test
     void aFollowerThatOnlyWaitsIsReady() {
         table.holdBackground(follower.status().self());
-        var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
-                .limit(150)
-                .toList();
+        var published = publishPastASnapshot(president);
         time(published.getLast());
         table.advance(Duration.ofSeconds(1));
 
@@ -105,9 +103,7 @@ class PausedDeliveryTest {
     void aFollowerThatWaitsWhileItCatchesUpIsNotReady() {
         var id = follower.status().self();
         table.holdBackground(id);
-        var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
-                .limit(150)
-                .toList();
+        var published = publishPastASnapshot(president);
         time(published.getLast());
         time(publish(president, session, CausalContext.EMPTY));
         table.kill(id);
@@ -138,11 +134,28 @@ class PausedDeliveryTest {
     }
 
     @Test
+    void aNodeThatEndsTellsAllWhoWaitForASnapshot() {
+        table.holdBackground();
+        var first = president.snapshot();
+        table.advance(Duration.ofMillis(200));
+        table.releaseBackground();
+        table.wait(first);
+        var duringTheRest = president.snapshot();
+        table.holdBackground();
+        var beingMade = follower.snapshot();
+        table.advance(Duration.ofMillis(10));
+
+        president.end();
+        follower.end();
+
+        assertThat(duringTheRest).isCompletedExceptionally();
+        assertThat(beingMade).isCompletedExceptionally();
+    }
+
+    @Test
     void aPresidentStaysPresidentAndAnswersLater() {
         table.holdBackground();
-        var published = Stream.generate(() -> publish(president, session, CausalContext.EMPTY))
-                .limit(150)
-                .toList();
+        var published = publishPastASnapshot(president);
         table.advance(Duration.ofSeconds(5));
         assertThat(table.president()).isSameAs(president);
         assertThat(published.getLast()).isNotDone();
