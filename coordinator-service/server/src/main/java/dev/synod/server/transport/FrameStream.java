@@ -40,7 +40,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     /** A heartbeat cannot pass what is in the socket's buffer, so the system must not let that grow. */
     private static final int SOCKET_BUFFER = 512 << 10;
 
-    /** How long one frame may take, since it keeps room from others. */
+    /** How long one frame may take. */
     private static final long INTERVALS_FOR_A_FRAME = 120;
 
     private static final long SILENT_INTERVALS = TransportContext.SILENCE.dividedBy(TransportContext.SIGN_OF_LIFE);
@@ -54,11 +54,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     /** Counted, not measured: if this process was paused, that says nothing about the peer. */
     private int silentIntervals;
 
-    /** The frame that is arriving; null if there is none, or no room for it. */
-    private byte @Nullable [] arriving;
-
-    private int missingBytes;
-    private int arrivingIntervals;
+    private FrameBudget.@Nullable Frame arriving;
 
     FrameStream(EventLoop loop) {
         long every = TransportContext.SIGN_OF_LIFE.toNanos();
@@ -139,7 +135,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     final void stopReading() {
         isOver = true;
         timer.cancel(false);
-        releaseFrame();
+        var _ = endFrame();
     }
 
     /** Closes the connection, and tells nobody. */
@@ -153,10 +149,9 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     /** Runs once per {@link TransportContext#SIGN_OF_LIFE} while the stream is open. */
     void checkLife() {
         silentIntervals++;
-        arrivingIntervals++;
         if (silentIntervals > SILENT_INTERVALS) {
             end(farewell("no sign of life for " + TransportContext.SILENCE.toSeconds() + " s"));
-        } else if (missingBytes > 0 && arrivingIntervals > INTERVALS_FOR_A_FRAME) {
+        } else if (arriving != null && arriving.age() > INTERVALS_FOR_A_FRAME) {
             end(farewell("a frame takes too long"));
         } else if (!hasSpoken && isReady()) {
             write(Wire.Welcome.getDefaultInstance());
@@ -169,11 +164,13 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
         if (isAccepted) {
             silentIntervals = 0; // also for a part of a frame: the link may be slow
         }
-        while (!isOver && in.isReadable(missingBytes > 0 ? 1 : Integer.BYTES)) {
-            if (missingBytes == 0) {
+        while (!isOver && in.isReadable(arriving == null ? Integer.BYTES : 1)) {
+            if (arriving == null) {
                 beginFrame(in.readUnsignedInt());
             }
-            readPart(in);
+            if (arriving != null && arriving.read(in)) {
+                endFrame().ifPresent(this::received); // else its messages are lost, and their sender repeats them
+            }
         }
         if (isOver) {
             in.skipBytes(in.readableBytes());
@@ -184,32 +181,14 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
         if (size > (isAccepted ? TransportContext.LARGEST_PARCEL : FrameBudget.SMALL)) {
             end(farewell("a frame of " + size + " bytes is too large"));
         } else if (size > 0 || !isAccepted) {
-            missingBytes = (int) size;
-            arrivingIntervals = 0;
-            arriving = budget().take(missingBytes) ? new byte[missingBytes] : null;
+            arriving = budget().begin((int) size);
         }
     }
 
-    private void readPart(ByteBuf in) {
+    private Optional<byte[]> endFrame() {
         var frame = arriving;
-        int part = Math.min(missingBytes, in.readableBytes());
-        missingBytes -= part;
-        if (frame == null) {
-            in.skipBytes(part); // its messages are lost, and their sender repeats them
-            return;
-        }
-        in.readBytes(frame, frame.length - missingBytes - part, part);
-        if (missingBytes == 0) {
-            releaseFrame();
-            received(frame);
-        }
-    }
-
-    private void releaseFrame() {
-        if (arriving != null) {
-            budget().release(arriving.length);
-            arriving = null;
-        }
+        arriving = null;
+        return frame == null ? Optional.empty() : frame.end();
     }
 
     @Override

@@ -18,13 +18,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What all streams of one transport share.
  *
  * @param guard checks certificates; empty without TLS
  * @param loop the one thread that runs all streams
- * @param dropped number of messages that had no stream, or were replaced by newer ones
+ * @param dropped number of messages that had no stream or were replaced by newer ones, and of frames without room
  * @param once remembers what was logged about refused peers and invalid messages
  * @param due the senders that have messages
  * @param ofMembers room for what members send; observers cannot use it up
@@ -41,6 +43,8 @@ record TransportContext(
         FrameBudget ofMembers,
         FrameBudget ofObservers) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TransportContext.class);
+
     /** How often each end of a stream sends a sign of life. */
     static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
 
@@ -54,8 +58,25 @@ record TransportContext(
     static final int LARGEST_PARCEL = 16 << 20;
 
     TransportContext(TransportSettings settings, EventLoop loop, InboxReference inbox) {
-        this(settings, new Handshake(settings), guard(settings), loop, inbox, new LongAdder(), new LogOnce(),
-                new ConcurrentLinkedQueue<>(), new FrameBudget(), new FrameBudget());
+        this(settings, loop, inbox, new LongAdder(), new LogOnce());
+    }
+
+    private TransportContext(
+            TransportSettings settings, EventLoop loop, InboxReference inbox, LongAdder dropped, LogOnce once) {
+        this(settings, new Handshake(settings), guard(settings), loop, inbox, dropped, once,
+                new ConcurrentLinkedQueue<>(), budget(settings.self(), "members", dropped, once),
+                budget(settings.self(), "observers", dropped, once));
+    }
+
+    private static FrameBudget budget(NodeId self, String senders, LongAdder dropped, LogOnce once) {
+        long most = Math.min(Runtime.getRuntime().maxMemory() / 16, 32 << 20);
+        return new FrameBudget(most, () -> {
+            dropped.increment();
+            if (once.first(senders, "no room")) {
+                LOG.warn("node={} had no room for a frame: {} send more than {} MiB at once. The sender repeats it",
+                        self, senders, most >> 20);
+            }
+        });
     }
 
     private static Optional<PeerAuthentication> guard(TransportSettings settings) {

@@ -58,14 +58,14 @@ final class FrameFuzzTest extends FuzzTarget {
         }
         channel.finishAndReleaseAll();
         assertThat(stream.reason).containsAnyOf("is too large", "was closed");
-        assertThat(stream.budget.take(Integer.MAX_VALUE)).as("no room is taken").isTrue();
+        assertThat(stream.budget.taken()).isZero();
         return stream.frames;
     }
 
     private static final class RecordingStream extends FrameStream {
 
         private final List<ByteBuffer> frames = new ArrayList<>();
-        private final FrameBudget budget = new FrameBudget();
+        private final FrameBudget budget = new FrameBudget(1 << 20, () -> {});
         private String reason = "";
 
         RecordingStream(EventLoop loop) {

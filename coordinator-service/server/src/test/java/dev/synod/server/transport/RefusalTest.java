@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
@@ -243,6 +244,24 @@ final class RefusalTest {
 
         network.await("the member's message", () -> heard.has(large));
         assertThat(heard.losses()).isEmpty();
+    }
+
+    @Test
+    void observersThatAnnounceHugeFramesTakeNoRoomFromOtherObservers() throws Exception {
+        network.start(network.alone(ONE), heard);
+        for (int observer = 70; observer < 73; observer++) {
+            var sender = greet(Wire.Role.OBSERVER, observer);
+            sender.welcome.get(10, TimeUnit.SECONDS);
+            sender.write(TransportContext.LARGEST_PARCEL, new byte[1]);
+        }
+        network.await("a line in the log", () -> !log.lines(Level.WARN, "no room for a frame").isEmpty());
+        var command = new PeerMessage.Forwarded(1, new Decree.Payload(new byte[1 << 20]));
+        var large = new PeerMessage.Forward(new Ballot(1, ONE), 1, 0, List.of(command));
+
+        greet(Wire.Role.OBSERVER, 77).send(Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(large)).build());
+
+        network.await("the other observer's command", () -> heard.has(large));
+        assertThat(heard.losses()).as("before the silent ones are closed").isEmpty();
     }
 
     @Test
