@@ -133,14 +133,16 @@ final class Detours implements Transport {
     /**
      * Handles a relayed message. Passes it on, or returns it if it is for this node.
      *
-     * @param isMember whether the node that sent it is a member of the cluster. Only members may speak for others
+     * @param isMember tells the members of the cluster. Only they may speak for others, or send to non-members
      */
-    Optional<PeerMessage> received(NodeId from, Relayed relayed, boolean isMember, long now) {
+    Optional<PeerMessage> received(NodeId from, Relayed relayed, Predicate<NodeId> isMember, long now) {
         if (relayed.from().equals(from)) {
-            direct.send(relayed.to(), relayed);
+            if (isMember.test(from) || isMember.test(relayed.to())) {
+                direct.send(relayed.to(), relayed);
+            }
             return Optional.empty();
         }
-        if (!isMember || !relayed.to().equals(self)) {
+        if (!isMember.test(from) || !relayed.to().equals(self)) {
             return Optional.empty();
         }
         use(relayed.from(), from, now); // the answer returns the way the request came

@@ -20,17 +20,21 @@ import java.util.TreeSet;
  * had no effect.
  *
  * <p>Each run of a node that has sent something must stay known until the ballot ends, or a late copy of a command
- * would be proposed again. Their number is limited: {@link #isFull} says when the president must open a new ballot.
+ * would be proposed again. So must each command that its sender has not settled. Their numbers are limited: {@link
+ * #isFull} says when the president must open a new ballot.
  */
 final class ForwardedCommands {
 
     /** About 2 MB. */
     private static final int MOST_LIVES = 10_000;
 
+    /** About 13 MB. A node settles each command within seconds. */
+    private static final int MOST_UNSETTLED = 200_000;
+
     /** One run of a node. Late copies of messages from an earlier run must not affect the current one. */
     private record Life(NodeId node, long life) {}
 
-    private static final class Sender {
+    private final class Sender {
 
         private long settledBelow;
         private final TreeSet<Long> taken = new TreeSet<>();
@@ -39,8 +43,10 @@ final class ForwardedCommands {
         void forgetBelow(long number) {
             if (number > settledBelow) {
                 settledBelow = number;
+                unsettled -= taken.size() + refused.size();
                 taken.headSet(number).clear();
                 refused.headSet(number).clear();
+                unsettled += taken.size() + refused.size();
             }
         }
 
@@ -58,6 +64,10 @@ final class ForwardedCommands {
     private final Map<NodeId, Sender> newest = new HashMap<>();
     private final CommandQueue<EncodedCommand> waiting = new CommandQueue<>();
     private long waitingBytes;
+    private int unsettled;
+
+    /** True until the ballot ends: it does not remember what it has refused since, so it must refuse it again. */
+    private boolean refusesNewCommands;
 
     ForwardedCommands(Ballot ballot, NodeSettings.Limits limits) {
         this.ballot = ballot;
@@ -74,9 +84,9 @@ final class ForwardedCommands {
         return waiting.has(admitted);
     }
 
-    /** Whether so many runs of nodes are known that commands of others are refused. A new ballot can forget them. */
+    /** Whether it knows so many runs of nodes or commands that it refuses others. A new ballot can forget them. */
     boolean isFull() {
-        return senders.size() >= MOST_LIVES;
+        return senders.size() >= MOST_LIVES || refusesNewCommands;
     }
 
     /** Adds new commands. Returns the numbers of those that it refuses. */
@@ -106,12 +116,15 @@ final class ForwardedCommands {
         if (sender.taken.contains(command.number())) {
             return true;
         }
+        if (refusesNewCommands || sender.refused.contains(command.number())) {
+            return false;
+        }
         boolean hasRoom = waiting.size() < bound && messages.hasRoom(waitingBytes, command.payload().size());
-        boolean mayCome = hasRoom && !sender.refused.contains(command.number());
-        var readable = mayCome ? EncodedCommand.read(command.payload()) : Optional.<EncodedCommand>empty();
+        var readable = hasRoom ? EncodedCommand.read(command.payload()) : Optional.<EncodedCommand>empty();
         readable.ifPresent(read -> waiting.add(read, read.size()));
         waitingBytes += readable.map(EncodedCommand::size).orElse(0);
         (readable.isPresent() ? sender.taken : sender.refused).add(command.number());
+        refusesNewCommands = ++unsettled >= MOST_UNSETTLED;
         return readable.isPresent();
     }
 

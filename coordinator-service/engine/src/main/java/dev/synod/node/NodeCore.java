@@ -254,7 +254,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     private void handle(NodeId from, PeerMessage message) {
         switch (message) {
-            case PeerMessage.Relayed relayed -> detours.received(from, relayed, isMember(from), now)
+            case PeerMessage.Relayed relayed -> detours.received(from, relayed, this::isMember, now)
                     .ifPresent(request -> handle(relayed.from(), request));
             case Consensus consensusMessage -> {
                 if (consensusMessage.message() instanceof Heartbeat beat && beat.chosenThrough().isAbove(announced)) {

@@ -17,8 +17,16 @@ import java.util.function.Predicate;
  */
 final class ReadPositionQueue {
 
+    /** How many requests and renewals may wait, of all nodes together. Senders repeat those that find no room. */
+    private static final int MOST = 100_000;
+
     /** A request and its sender. */
-    record Ask(NodeId from, AskPosition question) {}
+    record Ask(NodeId from, AskPosition question) {
+
+        private int weight() {
+            return 1 + question.renewals().size();
+        }
+    }
 
     /** A request that may be answered with this read position. */
     record Confirmed(Ask ask, Slot through) {}
@@ -28,9 +36,14 @@ final class ReadPositionQueue {
     private List<Ask> unsent = new ArrayList<>();
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
     private List<Confirmed> confirmed = new ArrayList<>();
+    private int weight;
 
     /** @param through the read position, if the sender itself has confirmed the ballot */
     void add(Ask ask, Optional<Slot> through) {
+        if (weight >= MOST) {
+            return;
+        }
+        weight += ask.weight();
         through.ifPresentOrElse(slot -> confirmed.add(new Confirmed(ask, slot)), () -> unsent.add(ask));
     }
 
@@ -69,6 +82,7 @@ final class ReadPositionQueue {
             (one.ask().question().renewals().stream().anyMatch(ending) ? later : ready).add(one);
         }
         confirmed = later;
+        ready.forEach(one -> weight -= one.ask().weight());
         return ready;
     }
 
@@ -77,5 +91,6 @@ final class ReadPositionQueue {
         unsent.clear();
         sent.clear();
         confirmed.clear();
+        weight = 0;
     }
 }

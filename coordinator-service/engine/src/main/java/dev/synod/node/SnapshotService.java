@@ -26,6 +26,9 @@ final class SnapshotService {
     /** Bytes in one part of a snapshot. The limit keeps loops responsive. */
     static final int PART_BYTES = 128 * 1024;
 
+    /** For one peer, which usually asks for one at a time. Each part is a copy. */
+    private static final int PARTS_IN_A_TURN = 4;
+
     /** Heartbeat intervals without a part, after which the node asks for it again. */
     private static final int HEARTBEATS_TO_REPEAT = 10;
 
@@ -66,6 +69,7 @@ final class SnapshotService {
     private final Consumer<StateDigest> digested;
     private final LedgerRoom room;
     private final long heartbeat;
+    private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
     private Slot last = Slot.ZERO;
     private boolean busy;
     private Optional<List<Consumer<Snapshot>>> making = Optional.empty();
@@ -139,6 +143,7 @@ final class SnapshotService {
         if (shipping.filter(sent -> now - sent.askedAt() > HEARTBEATS_TO_KEEP * heartbeat).isPresent()) {
             shipping = Optional.empty();
         }
+        shipping.ifPresent(sent -> sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat));
         learner.ifPresent(member -> member.knows(known.apply(member.node()), now));
         learner = learner.filter(member -> !member.last().isBelow(consensus.truncated())
                 && !room.isTight()
@@ -274,6 +279,7 @@ final class SnapshotService {
      * @return the snapshot of a peer that replaces this node's state; empty if there is none
      */
     Optional<SnapshotContents> endTurn() {
+        partsInTurn.clear();
         if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isPaused()) {
             return Optional.empty();
         }
@@ -399,7 +405,8 @@ final class SnapshotService {
     }
 
     void onAskPart(NodeId from, AskPart ask, long now) {
-        if (shipping.filter(sent -> sent.snapshot().through().equals(ask.through())).isPresent()) {
+        if (shipping.filter(sent -> sent.snapshot().through().equals(ask.through())).isPresent()
+                && partsInTurn.merge(from, 1, Integer::sum) <= PARTS_IN_A_TURN) {
             ship(from, ask.offset(), now);
         }
     }

@@ -97,6 +97,35 @@ class ForwardedCommandsTest {
         assertThat(proposals.next(9, Admitted.ALL)).hasSize(1);
     }
 
+    /** A sender that never says what it has settled. */
+    @Test
+    void afterVeryManyCommandsItTakesNoMoreInThisBallot() {
+        take(0, payload(0));
+        var payload = payload(1);
+        long number = 0;
+        while (!proposals.isFull()) {
+            take(++number, payload);
+            assertThat(number).isLessThan(500_000);
+        }
+        proposals.next(9, Admitted.ALL);
+
+        assertThat(take(0, payload(0))).as("it was taken").isEmpty();
+        assertThat(take(++number, payload)).containsExactly(number);
+        var late = new Forward(BALLOT, 7, number, List.of(new Forwarded(number, payload)));
+        assertThat(proposals.take(PEER, late)).as("also if there is room again").containsExactly(number);
+        assertThat(proposals.has(Admitted.ALL)).isFalse();
+    }
+
+    @Test
+    void settledCommandsTakeNoRoom() {
+        var payload = payload(1);
+        for (long number = 0; number < 300_000; number++) {
+            proposals.take(PEER, new Forward(BALLOT, 7, number, List.of(new Forwarded(number, payload))));
+        }
+
+        assertThat(proposals.isFull()).isFalse();
+    }
+
     /** Nothing of an earlier ballot can be chosen any more, so it may forget everything. */
     @Test
     void thePresidentThenOpensANewBallot() {
