@@ -35,7 +35,6 @@ import java.util.TreeMap;
  */
 final class ReceivedMessageFuzzTest extends FuzzTarget {
 
-    private static final WireReader<Wire.Parcel> PARCELS = new WireReader<>(Wire.Parcel.parser());
     private static final NodeId STRANGER = new NodeId(9);
     private static final NodeId MEMBER = new NodeId(2);
     private static final Duration WITHIN = Duration.ofSeconds(5);
@@ -87,7 +86,7 @@ final class ReceivedMessageFuzzTest extends FuzzTarget {
     @Override
     protected Verdict read(byte[] input) {
         var verdict = Verdict.REFUSED;
-        var parcel = PARCELS.parse(input);
+        var parcel = WireReader.PARCELS.parse(input);
         Optional<Table> met = Optional.empty();
         for (var wire : parcel.map(Wire.Parcel::getMessagesList).orElse(List.of())) {
             PeerMessage message;

@@ -17,14 +17,13 @@ import java.util.Optional;
  */
 final class IncomingStream extends FrameStream {
 
-    private static final WireReader<Wire.Parcel> PARCELS = new WireReader<>(Wire.Parcel.parser());
-
     private final TransportContext transport;
     private final PeerServer peerServer;
     private Optional<NodeId> from = Optional.empty();
     private volatile Optional<MessageSender> sender = Optional.empty();
     private volatile NodeRelease release = NodeRelease.THIS;
-    private boolean isObserver;
+    private boolean claimsMember;
+    private boolean isMember;
     private boolean hasPreface;
 
     IncomingStream(TransportContext transport, PeerServer peerServer) {
@@ -49,20 +48,36 @@ final class IncomingStream extends FrameStream {
 
     @Override
     void received(byte[] frame) {
-        var parcel = PARCELS.parse(frame);
+        var parcel = WireReader.PARCELS.parse(frame);
         if (from.isEmpty()) {
             peerServer.greeted(this, parcel);
-        } else if (isObserver) {
-            transport.intake().takeQuestions(from.get(), parcel.map(Wire.Parcel::getMessagesList));
-        } else {
+        } else if (isMember()) {
             transport.intake().take(from.get(), parcel.map(Wire.Parcel::getMessagesList));
+        } else {
+            transport.intake().takeQuestions(from.get(), parcel.map(Wire.Parcel::getMessagesList));
         }
+    }
+
+    /** Whether the peer may do more than ask. A node that joins may do so from the moment at which it is added. */
+    private boolean isMember() {
+        isMember = isMember || (claimsMember && mayBeMember());
+        return isMember;
+    }
+
+    /** Whether the peer has a member's certificate. Without TLS, everybody is trusted. */
+    boolean mayBeMember() {
+        return transport.guard().map(guard -> guard.isOfMember(session().orElseThrow())).orElse(true);
+    }
+
+    /** Checks the certificate again with the next message. */
+    void doubtMembership() {
+        isMember = false;
     }
 
     /** Accepts the stream. {@link #welcome} then tells the peer. */
     void accept(NodeId peer, Wire.Greeting greeting) {
         from = Optional.of(peer);
-        isObserver = greeting.getRole() == Wire.Role.OBSERVER;
+        claimsMember = greeting.getRole() != Wire.Role.OBSERVER;
         release = new NodeRelease(
                 Handshake.printable(greeting.getRelease().getName()), greeting.getRelease().getLevel());
         accept();
@@ -85,6 +100,16 @@ final class IncomingStream extends FrameStream {
         return open.isPresent();
     }
 
+    /** The bytes that wait for the peer to read them. Any thread may call this. */
+    long backlog() {
+        return sender.map(MessageSender::waitingBytes).orElse(0L) + channel().bytesBeforeWritable();
+    }
+
+    /** Drops the messages that wait; false if there are none. Any thread may call this. */
+    boolean dropWaiting() {
+        return sender.map(MessageSender::dropWaiting).orElse(false);
+    }
+
     @Override
     public void send(List<Wire.PeerMessage> messages) {
         write(Wire.Welcome.newBuilder().addAllMessages(messages).build());
@@ -92,7 +117,7 @@ final class IncomingStream extends FrameStream {
 
     @Override
     FrameBudget budget() {
-        return isObserver ? transport.ofObservers() : transport.ofMembers();
+        return isMember() ? transport.ofMembers() : transport.ofObservers();
     }
 
     @Override

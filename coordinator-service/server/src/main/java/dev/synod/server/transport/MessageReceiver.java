@@ -26,7 +26,7 @@ final class MessageReceiver {
         take(from, messages, message -> true);
     }
 
-    /** As {@link #take}, for an observer: drops everything but questions. */
+    /** As {@link #take}, for a node that is not a member: drops everything but questions. */
     void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages) {
         take(from, messages, message -> isQuestion(from, message));
     }
@@ -34,7 +34,7 @@ final class MessageReceiver {
     private boolean isQuestion(NodeId from, PeerMessage message) {
         boolean accepted = PeerMessages.isQuestion(message);
         if (!accepted && transport.once().first(from, "claimed")) {
-            LOG.warn("node={} peer={} is an observer, so it may only ask; other messages are dropped",
+            LOG.warn("node={} peer={} is an observer or no member, so it may only ask; other messages are dropped",
                     transport.settings().self(), from);
         }
         return accepted;
@@ -42,7 +42,7 @@ final class MessageReceiver {
 
     private void take(
             NodeId from, Optional<List<Wire.PeerMessage>> messages, Predicate<PeerMessage> isAccepted) {
-        if (messages.isEmpty()) {
+        if (messages.isEmpty() || messages.get().size() > MessageSender.PARCEL.messages()) {
             dropped(from, "bytes that are not valid messages");
             return;
         }

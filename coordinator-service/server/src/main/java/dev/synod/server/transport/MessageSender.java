@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends messages to a peer, many at a time, while the peer reads. Everything except {@link #isOpen} and {@link #send}
- * runs on the event loop, so that a stream has only one writer.
+ * Sends messages to a peer, many at a time, while the peer reads. Only the event loop takes them from the outbox,
+ * so that a stream has only one writer.
  */
 final class MessageSender {
 
@@ -31,7 +31,7 @@ final class MessageSender {
      * Maximum number and size of messages that are sent together. Larger parcels cost less per message, but keep the
      * peer waiting. With one message per parcel, only a quarter as many small messages per second arrive.
      */
-    private static final Outbox.Bounds PARCEL = new Outbox.Bounds(256, 256 << 10);
+    static final Outbox.Bounds PARCEL = new Outbox.Bounds(256, 256 << 10);
 
     /** Bytes that a message needs in a parcel besides its own: its field number and its length. */
     private static final int WRAPPING = 6;
@@ -41,7 +41,6 @@ final class MessageSender {
     private final Outbox outbox;
     private Optional<Way> way = Optional.empty();
 
-    /** Messages that wait for several peers are in memory only once. */
     MessageSender(TransportContext transport, NodeId peer) {
         this.transport = transport;
         this.peer = peer;
@@ -64,6 +63,16 @@ final class MessageSender {
     void deliverSoon() {
         transport.due().add(this);
         transport.soon(transport::flush);
+    }
+
+    /** Any thread may call this. */
+    long waitingBytes() {
+        return outbox.weight();
+    }
+
+    /** Drops the waiting messages; false if there are none. Any thread may call this. */
+    boolean dropWaiting() {
+        return outbox.clear();
     }
 
     void open(Way to) {

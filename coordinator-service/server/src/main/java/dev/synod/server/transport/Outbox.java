@@ -107,10 +107,22 @@ final class Outbox {
     /** Drops all messages, and also new ones until it is opened again. */
     synchronized void close() {
         open = false;
-        dropped.add(waiting.size() + large.size());
+        clear();
+    }
+
+    /** Drops all messages; false if there are none. */
+    synchronized boolean clear() {
+        int messages = waiting.size() + large.size();
+        dropped.add(messages);
         waiting.clear();
         large.clear();
         weight = 0;
+        return messages > 0;
+    }
+
+    /** The size of the waiting messages in bytes. */
+    synchronized long weight() {
+        return weight;
     }
 
     private PeerMessage removeOldest(ArrayDeque<PeerMessage> row) {

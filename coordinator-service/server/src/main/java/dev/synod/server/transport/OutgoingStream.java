@@ -44,8 +44,6 @@ final class OutgoingStream extends FrameStream {
     /** How the reason begins if the host has no address. */
     static final String UNRESOLVED = "Unable to resolve host ";
 
-    private static final WireReader<Wire.Welcome> WELCOMES = new WireReader<>(Wire.Welcome.parser());
-
     private final TransportContext transport;
     private final PeerAddress address;
     private final Events events;
@@ -126,7 +124,7 @@ final class OutgoingStream extends FrameStream {
 
     @Override
     void received(byte[] frame) {
-        var welcome = WELCOMES.parse(frame);
+        var welcome = WireReader.WELCOMES.parse(frame);
         if (welcome.filter(Wire.Welcome::hasFarewell).isPresent()) {
             var farewell = welcome.get().getFarewell();
             if (farewell.getLevel() > 0) {

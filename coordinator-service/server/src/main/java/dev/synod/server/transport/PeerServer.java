@@ -1,5 +1,6 @@
 package dev.synod.server.transport;
 
+import dev.synod.node.MessageSize;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
@@ -47,6 +48,7 @@ final class PeerServer {
     private final TransportContext transport;
     private final Map<NodeId, IncomingStream> streams = new ConcurrentHashMap<>();
     private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
+    private final AnswerBudget answers = new AnswerBudget();
     private int open;
 
     PeerServer(TransportContext transport) {
@@ -85,7 +87,7 @@ final class PeerServer {
 
     /** Whether the sender is a member, as far as its certificate says. */
     private boolean isMember(Wire.Greeting greeting, IncomingStream stream) {
-        return greeting.getRole() == Wire.Role.MEMBER && stranger(greeting, stream).isEmpty();
+        return greeting.getRole() == Wire.Role.MEMBER && stream.mayBeMember() && stranger(greeting, stream).isEmpty();
     }
 
     /** A node that has just joined does not know all members yet, and some of them connect to it already. */
@@ -95,7 +97,7 @@ final class PeerServer {
     }
 
     private Optional<Refusal> refusal(Wire.Greeting greeting, IncomingStream stream) {
-        int most = greeting.getRole() == Wire.Role.OBSERVER ? MOST_WITH_AN_OBSERVER : MOST;
+        int most = greeting.getRole() != Wire.Role.OBSERVER && stream.mayBeMember() ? MOST : MOST_WITH_AN_OBSERVER;
         return transport.handshake()
                 .refusal(greeting)
                 .or(() -> stranger(greeting, stream))
@@ -111,18 +113,18 @@ final class PeerServer {
     }
 
     /**
-     * Checks a caller's certificate regularly, since members change and certificates expire. It refuses the caller only
-     * after the second failure, so that a president that was removed can still hand over.
+     * Checks a caller's certificate regularly, since members change and certificates expire. The caller loses its rights
+     * only after the second failure, so that a president that was removed can still hand over.
      */
     private void watch(IncomingStream stream, Wire.Greeting greeting, boolean doubtful) {
         transport.after(JUDGED_EVERY, () -> {
             if (stream.isOpen()) {
                 var refusal = stranger(greeting, stream);
-                if (doubtful && refusal.isPresent()) {
-                    refuse(stream, refusal.get());
-                } else {
-                    watch(stream, greeting, refusal.isPresent());
+                if (doubtful) {
+                    stream.doubtMembership();
+                    refusal.ifPresent(reason -> refuse(stream, reason));
                 }
+                watch(stream, greeting, refusal.isPresent() || !stream.mayBeMember());
             }
         });
     }
@@ -152,6 +154,7 @@ final class PeerServer {
         stream.accept(from, greeting);
         if (greeting.getRole() != Wire.Role.ROLE_NOT_SAID) {
             stream.answerBy(new MessageSender(transport, from));
+            answers.add(stream);
         }
         var newer = FrameStream.refusal(
                 "node " + from + " opened a newer stream to node " + transport.settings().self()
@@ -182,7 +185,11 @@ final class PeerServer {
      */
     boolean send(NodeId to, PeerMessage message) {
         IncomingStream stream = streams.get(to);
-        return stream != null && stream.send(message);
+        if (stream == null || !stream.send(message)) {
+            return false;
+        }
+        answers.sent(MessageSize.of(message));
+        return true;
     }
 
     void ended(NodeId from, IncomingStream stream) {

@@ -15,6 +15,7 @@ import dev.synod.server.transport.wire.PeerMessages;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,7 +79,7 @@ final class AnswerTest {
             network.await("the question", () -> heard.has(number(1)));
 
             assertThat(heard.letters()).containsExactly(new Heard.Letter(OBSERVER, number(1)));
-            assertThat(log.lines(Level.WARN, "is an observer, so it may only ask")).hasSize(1);
+            assertThat(log.lines(Level.WARN, "is an observer or no member, so it may only ask")).hasSize(1);
         }
     }
 
@@ -118,6 +119,30 @@ final class AnswerTest {
             }
 
             network.await("all of it", () -> other.answers().size() == 2_000);
+        }
+    }
+
+    /** Each of them may have 32 MiB waiting, and the parts of a snapshot are copies. */
+    @Test
+    void manyObserversThatReadNothingShareOneLimit() throws Exception {
+        TcpTransport one = network.start(network.alone(ONE), heard);
+        var deaf = new ArrayList<RawSender>();
+        for (int observer = 100; observer < 120; observer++) {
+            deaf.add(new RawSender(network.at(ONE), 1));
+            deaf.getLast().send(RawSender.greeting(Wire.Role.OBSERVER, observer, 1));
+            deaf.getLast().welcome.get(10, TimeUnit.SECONDS);
+        }
+        var part = new PeerMessage.Part(new Slot(1), 0, 1 << 20, new byte[1 << 20]);
+        try (RawSender reading = greeted(Wire.Role.OBSERVER, OBSERVER)) {
+            for (int sent = 0; sent < 20 * 30; sent++) {
+                one.send(new NodeId(100 + sent % 20), part);
+            }
+            one.send(OBSERVER, large(1));
+
+            assertThat(one.dropped()).as("of 600 MiB").isGreaterThan(400);
+            network.await("the answer to one who reads", () -> reading.answers().equals(List.of(large(1))));
+        } finally {
+            deaf.forEach(RawSender::close);
         }
     }
 

@@ -7,6 +7,9 @@ import static dev.synod.server.transport.tls.Authority.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import dev.synod.node.PeerMessage;
+import dev.synod.paxos.Ballot;
+import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
@@ -26,6 +29,7 @@ final class IdentityTest {
     private final Authority authority = new Authority("ours");
     private final CapturedLog log = new CapturedLog();
     private final CertifiedNodes nodes = new CertifiedNodes();
+    private long probes;
 
     @AfterEach
     void tearDown() {
@@ -71,6 +75,47 @@ final class IdentityTest {
         nodes.caller(4, Role.MEMBER, holder(OBSERVER));
         awaitWarning("node=4 peer=1 at=" + nodes.at(1) + " refused this node: node 4 wants to be a member, but its"
                 + " certificate is for observers. Set synod.node.role=observer");
+    }
+
+    /** Observers from which others learn have such a certificate, and so may nodes that are about to join. */
+    @Test
+    void whoIsAdmittedAsAnObserverOnlyAsksUntilItIsAdded() {
+        var one = nodes.member(1, holder(host(1)));
+        var four = nodes.caller(4, Role.MEMBER, holder(OBSERVER, host(4)));
+        nodes.awaitReached(four, 1);
+        assertThat(isHeardAsAMember(four)).isFalse();
+
+        var members = nodes.members();
+        members.put(new NodeId(4), "127.0.0.4:7172");
+        one.setMembers(members);
+
+        assertThat(isHeardAsAMember(four)).isTrue();
+    }
+
+    @Test
+    @Tag("long")
+    void whoIsRemovedAndMayObserveSoonOnlyAsks() {
+        var one = nodes.member(1, holder(host(1)));
+        var three = nodes.caller(3, Role.MEMBER, holder(OBSERVER, host(3)));
+        nodes.awaitReached(three, 1);
+
+        var members = nodes.members();
+        members.remove(new NodeId(3));
+        one.setMembers(members);
+
+        assertThat(isHeardAsAMember(three)).as("it may have to hand over").isTrue();
+        Loopback.await("its messages to be dropped", Duration.ofSeconds(30), () -> !isHeardAsAMember(three));
+    }
+
+    /** Whether node 1 takes a message that is no question. */
+    private boolean isHeardAsAMember(TcpTransport sender) {
+        long number = ++probes;
+        var probe = new PeerMessage.Consensus(new Message.Probe(new Ballot(number, new NodeId(2))));
+        var after = CertifiedNodes.number(1_000_000 + number);
+        sender.send(new NodeId(1), probe);
+        sender.send(new NodeId(1), after);
+        Loopback.await("the question after it", Duration.ofSeconds(30), () -> nodes.heard(1).has(after));
+        return nodes.heard(1).has(probe);
     }
 
     @Test

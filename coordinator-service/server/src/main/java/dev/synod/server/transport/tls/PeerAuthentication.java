@@ -64,6 +64,15 @@ public final class PeerAuthentication {
                         .orElseGet(() -> ofAnother(from, claim, names)));
     }
 
+    /** Whether the caller has the certificate of a present member. All others may only ask, whatever they claim. */
+    public boolean isOfMember(SSLSession session) {
+        return isOfMember(CertificateHosts.of(chain(session)[0]));
+    }
+
+    private boolean isOfMember(CertificateHosts names) {
+        return hosts.values().stream().anyMatch(names::include);
+    }
+
     /** Whether the peer's certificate has expired. */
     public static boolean hasExpired(SSLSession session) {
         return chain(session)[0].getNotAfter().toInstant().isBefore(Instant.now());
@@ -88,7 +97,7 @@ public final class PeerAuthentication {
     }
 
     private Optional<String> ofAnother(NodeId from, Claim claim, CertificateHosts names) {
-        if (hosts.values().stream().anyMatch(names::include)) {
+        if (isOfMember(names)) {
             return Optional.empty();
         }
         if (!names.include(observer)) {

@@ -1,19 +1,19 @@
 package dev.synod.server.transport.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.synod.fuzz.FuzzTarget;
 import dev.synod.node.MessageSize;
 import dev.synod.node.PeerMessage;
 import dev.synod.server.transport.v1.Wire;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Bytes from a peer are messages that can be passed on as they are, or are refused. */
 final class PeerMessageFuzzTest extends FuzzTarget {
-
-    private static final WireReader<Wire.Parcel> PARCELS = new WireReader<>(Wire.Parcel.parser());
 
     @Override
     protected Map<String, byte[]> seeds() {
@@ -27,7 +27,8 @@ final class PeerMessageFuzzTest extends FuzzTarget {
 
     @Override
     protected Verdict read(byte[] input) {
-        var parcel = PARCELS.parse(input);
+        var parcel = WireReader.PARCELS.parse(input);
+        checkCounted(input);
         var verdict = Verdict.REFUSED;
         for (var wire : parcel.map(Wire.Parcel::getMessagesList).orElse(List.of())) {
             PeerMessage message;
@@ -42,8 +43,19 @@ final class PeerMessageFuzzTest extends FuzzTarget {
         return verdict;
     }
 
+    /** The reader counts only the fields of frames that are larger than these inputs. */
+    private static void checkCounted(byte[] input) {
+        try {
+            assertThat(WireReader.PARCELS.fields(input)).isBetween(0, input.length);
+        } catch (IOException refused) {
+            // Any other exception is a fault.
+        }
+    }
+
     private static void checkPassedOn(PeerMessage message) {
         var sent = PeerMessages.toWire(message);
+        var parcel = Wire.Parcel.newBuilder().addMessages(sent).build().toByteArray();
+        assertThatNoException().isThrownBy(() -> WireReader.PARCELS.fields(parcel));
         assertThat(PeerMessages.toWire(PeerMessages.fromWire(sent))).isEqualTo(sent);
         // The transport adds up the estimates to keep its messages below the largest that a peer takes.
         assertThat(MessageSize.of(message)).isGreaterThanOrEqualTo(sent.getSerializedSize() / 2);

@@ -25,8 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Protobuf and back, and what is no message. */
 final class PeerMessagesTest {
 
-    private static final WireReader<Wire.Parcel> PARCELS = new WireReader<>(Wire.Parcel.parser());
-
     private static final Wire.Ballot BALLOT =
             Wire.Ballot.newBuilder().setRound(7).setNode(2).build();
 
@@ -159,7 +157,7 @@ final class PeerMessagesTest {
         Random random = new Random(42);
         int unreadable = 0;
         for (int i = 0; i < 20_000; i++) {
-            Optional<Wire.Parcel> read = PARCELS.parse(damaged(random));
+            Optional<Wire.Parcel> read = WireReader.PARCELS.parse(damaged(random));
             unreadable += read.isEmpty() ? 1 : 0;
             read.ifPresent(parcel -> parcel.getMessagesList().forEach(PeerMessagesTest::readOrRefuse));
         }
@@ -189,7 +187,7 @@ final class PeerMessagesTest {
 
     private static PeerMessage throughBytes(PeerMessage message) {
         byte[] bytes = Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(message)).build().toByteArray();
-        Wire.Parcel parcel = PARCELS.parse(bytes).orElseThrow();
+        Wire.Parcel parcel = WireReader.PARCELS.parse(bytes).orElseThrow();
         return PeerMessages.fromWire(parcel.getMessages(0));
     }
 
