@@ -282,6 +282,7 @@ final class ClusterMaintenance {
 
     void onReport(NodeId from, PeerMessage.Report report, long now) {
         reports.onReport(from, report, now);
+        consensus.patience().syncsTake(report.syncNanos(), now);
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since
         }

@@ -152,13 +152,11 @@ final class ConsensusDriver {
         }
     }
 
-    /** See {@link Transport.Inbox#levelNeeded}. */
     void levelNeeded(int level) {
         right.levelNeeded(level);
         noticeRole();
     }
 
-    /** See {@link Coordinator#found}. */
     AdminDecision found(Set<NodeId> without) {
         return right.found(without, this::perform);
     }
@@ -239,7 +237,7 @@ final class ConsensusDriver {
 
     void checkPatience() {
         if (!presiding && !diskFull && right.mayPreside() && patienceEnds - now <= 0) {
-            patienceEnds = patience.after(now + patience.usual() / 2);
+            patienceEnds = patience.after(now + patience.forDisks(now) - patience.usual() / 2);
             perform(paxos.onPatienceOver());
         }
     }
@@ -323,6 +321,7 @@ final class ConsensusDriver {
         triedAt = begun;
         boolean done = ports.journal().sync();
         speed.synced(now, ports.clock().nanos() - begun);
+        patience.syncsTake(speed.sustainedSync(), now);
         unsynced = !done;
         if (done) {
             ports.trace().durable();
@@ -392,7 +391,10 @@ final class ConsensusDriver {
         return paxos.hasRoom();
     }
 
-    /** Whether the disk is full. The node then does not vote. */
+    Patience patience() {
+        return patience;
+    }
+
     boolean isDiskFull() {
         return diskFull;
     }
@@ -434,7 +436,6 @@ final class ConsensusDriver {
         return paxos.governing();
     }
 
-    /** See {@link PaxosNode#isSettledAmongVoters}. */
     boolean isSettled() {
         return paxos.isSettledAmongVoters();
     }
@@ -453,7 +454,6 @@ final class ConsensusDriver {
         return paxos.truncated();
     }
 
-    /** See {@link PaxosNode#ledgerBytes}. */
     long ledgerBytes(Slot through) {
         return paxos.ledgerBytes(through);
     }

@@ -20,6 +20,8 @@ final class DiskSpeed {
     private final LoopTimings longest;
     private int slowInARow;
     private long typical;
+    private long last;
+    private long sustained;
 
     DiskSpeed(long patience, NodeCounters counters, long now) {
         this.patience = patience;
@@ -31,6 +33,8 @@ final class DiskSpeed {
         counters.syncs().record(took);
         longest.record(now, took);
         typical += (took - typical) / SYNCS_TO_REMEMBER;
+        sustained = Math.min(last, took);
+        last = took;
         slowInARow = took > patience / SLOW_DIVISOR ? slowInARow + 1 : 0;
     }
 
@@ -42,6 +46,11 @@ final class DiskSpeed {
     /** Whether the disk is so slow that another node should preside. */
     boolean isSlow() {
         return slowInARow >= SLOW_IN_A_ROW;
+    }
+
+    /** The shorter of the last two syncs, in nanoseconds. One sync that hung says nothing about the next. */
+    long sustainedSync() {
+        return sustained;
     }
 
     /** How long a sync has taken lately, in nanoseconds. */

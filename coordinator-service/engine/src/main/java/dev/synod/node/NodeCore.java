@@ -87,7 +87,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     void beginTurn() {
         long last = now;
         now = ports.clock().nanos();
-        long pause = now - last - settings.patience().toNanos();
+        long pause = now - last - consensus.patience().forDisks(now);
         if (pause > 0) {
             // No session could be renewed meanwhile. One patience counts, or nothing would end if every turn is slow.
             expirations.excludePause(pause);

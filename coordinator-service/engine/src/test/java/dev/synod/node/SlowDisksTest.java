@@ -8,10 +8,12 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client is gone. Its session must end in time, however slow the disks are, as long as commands are carried out. */
@@ -27,6 +29,44 @@ class SlowDisksTest {
     @ValueSource(ints = {1, 100, 190, 210, 250, 300})
     void doNotKeepADeadSessionInAClusterOfThree(int sync) {
         assertThat(end(new Table(3), sync)).isLessThan(TTL.plus(BOUND));
+    }
+
+    /** An answer that takes a millisecond misses its receiver's turn, and waits for one more sync. */
+    @ParameterizedTest
+    @CsvSource({
+        "100, 100, 100", "150, 150, 150", "210, 210, 210", "300, 300, 300", "450, 450, 450", "600, 600, 600",
+        "1, 300, 300", "300, 1, 300", "1, 450, 450", "450, 450, 1", "100, 250, 400", "1, 1, 600"
+    })
+    void doNotMakePresidentsReplaceEachOtherIfMessagesTakeTime(int first, int second, int third) {
+        var table = new Table(3);
+        table.delay(Duration.ofMillis(1));
+        table.advance(Duration.ofSeconds(2));
+        var syncs = List.of(first, second, third);
+        table.all().forEach(node -> table.slowDown(
+                node.status().self(), Duration.ofMillis(syncs.get(node.status().self().number() - 1))));
+        write(table, 15);
+        var settled = table.president().status().ballot();
+
+        assertThat(lifetime(table)).isLessThan(TTL.plus(BOUND));
+        assertThat(table.president().status().ballot()).isEqualTo(settled);
+    }
+
+    /** One sync that hung says nothing about the next. */
+    @Test
+    void aSingleSlowSyncDoesNotDelayTheNextElection() {
+        var table = new Table(3);
+        write(table, 2);
+        var president = table.president();
+        var hanging = table.others(president).getFirst();
+        table.slowDown(hanging.status().self(), Duration.ofSeconds(5));
+        table.wait(president.submit(new Command.BreakLock(new LockName("other")), WITHIN));
+        table.slowDown(hanging.status().self(), Duration.ZERO);
+        table.advance(Duration.ofMillis(5_200));
+
+        table.silence(president.status().self());
+        table.advance(Duration.ofMillis(1_500));
+
+        assertThat(table.president()).isNotSameAs(president);
     }
 
     @ParameterizedTest
@@ -55,6 +95,10 @@ class SlowDisksTest {
     private static Duration end(Table table, int sync) {
         table.advance(Duration.ofSeconds(2));
         table.all().forEach(node -> table.slowDown(node.status().self(), Duration.ofMillis(sync)));
+        return lifetime(table);
+    }
+
+    private static Duration lifetime(Table table) {
         var session = open(table);
         for (int tenths = 0; tenths < 600; tenths++) {
             write(table, 0);

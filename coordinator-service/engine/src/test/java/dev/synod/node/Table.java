@@ -55,6 +55,7 @@ final class Table {
     private Predicate<PeerMessage> twice = message -> false;
     private final PriorityQueue<Letter> letters = new PriorityQueue<>();
     private Optional<Decree.Payload> lastCommand = Optional.empty();
+    private Duration latency = Duration.ZERO;
     private long sent;
     private long nanos = Duration.ofDays(1).toNanos();
     private long drawn = 1;
@@ -215,10 +216,15 @@ final class Table {
         rates.put(node, bytesPerSecond);
     }
 
+    /** Messages take so long from now on, except on narrow links. */
+    void delay(Duration each) {
+        latency = each;
+    }
+
     private long arrival(NodeId from, NodeId to, PeerMessage message) {
         var rate = rates.get(to);
         if (rate == null) {
-            return now(from);
+            return now(from) + latency.toNanos();
         }
         long bytes = size(message) + (message instanceof PeerMessage.Part part ? part.bytes().length : 0);
         long begins = Math.max(now(from), linkFree.getOrDefault(to, 0L));
