@@ -28,4 +28,19 @@ public record StampedEvent(
         Position position,
         List<EventId> causes,
         CausalStamp stamp,
-        Instant publishedAt) {}
+        Instant publishedAt) {
+
+    /** The size of a client's data in bytes; 0 for a change of the cluster itself. */
+    public int dataBytes() {
+        return content instanceof EventContent.Json own ? own.bytes().length : 0;
+    }
+
+    /** The sum of {@link #dataBytes()}. */
+    public static long dataBytes(Iterable<StampedEvent> events) {
+        long bytes = 0;
+        for (var event : events) {
+            bytes += event.dataBytes();
+        }
+        return bytes;
+    }
+}

@@ -2,7 +2,6 @@ package dev.synod.server.archive;
 
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.VectorClock;
-import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.jpa.domain.Specification;
 
@@ -29,10 +29,11 @@ import org.springframework.data.jpa.domain.Specification;
  */
 public final class ArchiveReader {
 
-    /** Maximum number of rows per query, and the size in bytes at which a page counts as large. */
-    private static final int AT_ONCE = 100;
+    /** Rows per query. Each may have 256 KiB, is in memory three times, and several clients read at once. */
+    private static final int AT_ONCE = 16;
 
-    private static final long LARGE = 8L << 20;
+    /** With so many bytes of data, a page ends. */
+    private static final long LARGE = 2L << 20;
 
     private static final Sort BY_SEQUENCE = Sort.by("place.sequence");
     private static final Sort BY_LEDGER = Sort.by("position", "place.topic", "place.sequence");
@@ -84,15 +85,28 @@ public final class ArchiveReader {
                 database.events().firstAfter(cluster, read.topic(), through));
     }
 
-    /** Stops when the page is large, to save memory; the caller asks for the rest later. */
     private List<StampedEvent> page(EventFilter query, SequenceRange of, int limit) {
+        return inParts(
+                last -> matching(query).and((row, all, is) -> is.between(
+                        row.get("place").get("sequence"),
+                        last.map(StampedEvent::sequence).orElse(of.after()) + 1,
+                        of.through())),
+                BY_SEQUENCE,
+                limit);
+    }
+
+    /**
+     * Reads a few rows at a time, and stops when they are large together.
+     *
+     * @param after selects the rows after the last event that was read, or all if none was
+     */
+    private List<StampedEvent> inParts(
+            Function<Optional<StampedEvent>, Specification<EventRow>> after, Sort order, int limit) {
         var found = new ArrayList<StampedEvent>();
         while (found.size() < limit && !isLarge(found)) {
-            long from = found.isEmpty() ? of.after() : lastOf(found);
-            Specification<EventRow> within = (row, all, is) ->
-                    is.between(row.get("place").get("sequence"), from + 1, of.through());
             int most = Math.min(AT_ONCE, limit - found.size());
-            List<StampedEvent> some = read(matching(query).and(within), BY_SEQUENCE, most);
+            var last = found.isEmpty() ? Optional.<StampedEvent>empty() : Optional.of(found.getLast());
+            List<StampedEvent> some = read(after.apply(last), order, most);
             found.addAll(some);
             if (some.size() < most) {
                 break;
@@ -106,9 +120,7 @@ public final class ArchiveReader {
     }
 
     private static boolean isLarge(List<StampedEvent> events) {
-        return LARGE <= events.stream()
-                .mapToLong(event -> event.content() instanceof EventContent.Json(byte[] data) ? data.length : 0)
-                .sum();
+        return StampedEvent.dataBytes(events) >= LARGE;
     }
 
     /** Those of the given events that are archived. */
@@ -121,7 +133,7 @@ public final class ArchiveReader {
 
     /**
      * Events whose stamp includes this one, oldest first. Checks only the first {@code limit} events that know its
-     * process, or that have a floor.
+     * process, or that have a floor; fewer if they are large.
      */
     public List<StampedEvent> knowing(StampedEvent event, int limit) {
         String process = event.id().process();
@@ -133,9 +145,25 @@ public final class ArchiveReader {
                 is.or(
                         is.notEqual(row.get("process"), process),
                         is.greaterThan(row.get("number"), event.id().number())));
-        return read(matching(EventFilter.ALL).and(naming), BY_LEDGER, limit).stream()
+        var all = matching(EventFilter.ALL).and(naming);
+        return inParts(last -> last.map(it -> all.and(behind(it))).orElse(all), BY_LEDGER, limit).stream()
                 .filter(later -> later.stamp().knows(event.stamp()))
                 .toList();
+    }
+
+    /** The rows after this event in the order {@link #BY_LEDGER}. */
+    private static Specification<EventRow> behind(StampedEvent event) {
+        return (row, all, is) -> {
+            var position = row.<Long>get("position");
+            var topic = row.get("place").<String>get("topic");
+            var sequence = row.get("place").<Long>get("sequence");
+            return is.and(
+                    is.ge(position, event.position().number()),
+                    is.or(
+                            is.gt(position, event.position().number()),
+                            is.greaterThan(topic, event.topic().text()),
+                            is.and(is.equal(topic, event.topic().text()), is.gt(sequence, event.sequence()))));
+        };
     }
 
     /**

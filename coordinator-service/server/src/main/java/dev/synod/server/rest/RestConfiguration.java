@@ -22,6 +22,8 @@ import dev.synod.server.rest.http.ReplyWriter;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RequestMeters;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.UncachedJsonFactory;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.rest.http.WaitingRequests;
 import dev.synod.server.rest.http.WatchedProtocol;
 import dev.synod.server.security.ApiSecurityConfiguration;
@@ -67,6 +69,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
@@ -112,8 +115,18 @@ public class RestConfiguration {
     }
 
     @Bean
-    ReplyWriter replyWriter(JsonMapper mapper) {
-        return new ReplyWriter(mapper);
+    JsonFactory jsonFactory() {
+        return new UncachedJsonFactory();
+    }
+
+    @Bean
+    UnreadAnswers unreadAnswers() {
+        return new UnreadAnswers(Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    @Bean
+    ReplyWriter replyWriter(JsonMapper mapper, UnreadAnswers unread) {
+        return new ReplyWriter(mapper, unread);
     }
 
     @Bean

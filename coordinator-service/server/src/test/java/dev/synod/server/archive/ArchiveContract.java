@@ -67,6 +67,22 @@ abstract class ArchiveContract {
     }
 
     @Test
+    void laterEventsAreFoundInTheOrderOfTheLedgerOverSeveralQueries() {
+        var reader = filled(open(), 100).reader();
+
+        assertThat(reader.knowing(Story.event(1), 50)).isEqualTo(Story.between(1, 51));
+    }
+
+    @Test
+    void onlyAFewLargeEventsAreReadAtOnce() {
+        var reader = filled(open(event -> '"' + "x".repeat(250_000) + '"'), 60).reader();
+
+        assertThat(reader.knowing(Story.event(1), 500).size()).isBetween(1, 20);
+        var page = reader.excerpt(Story.topic(1), 0, EventFilter.ALL, 1_000);
+        assertThat(page.events().size()).isBetween(1, 20).isEqualTo((int) page.through());
+    }
+
+    @Test
     void anotherLifeFindsHowFarTheLastOneCame() {
         filled(open(), 250);
         closeAll();

@@ -132,7 +132,7 @@ record CloudEvents(Form form, List<CloudEvents.@Nullable Attributes> events) imp
         @Override
         public CloudEvents deserialize(JsonParser parser, DeserializationContext context) {
             return parser.hasToken(JsonToken.START_ARRAY)
-                    ? new CloudEvents(Form.ARRAY, Arrays.asList(context.readValue(parser, Attributes[].class)))
+                    ? new CloudEvents(Form.ARRAY, EventArrays.read(parser, context, Attributes.class))
                     : new CloudEvents(Form.ONE, Arrays.asList(context.readValue(parser, Attributes.class)));
         }
     }

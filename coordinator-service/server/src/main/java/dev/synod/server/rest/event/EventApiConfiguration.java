@@ -1,5 +1,6 @@
 package dev.synod.server.rest.event;
 
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.service.EventArchive;
 import dev.synod.service.EventService;
 import dev.synod.service.NodeClient;
@@ -25,7 +26,7 @@ public class EventApiConfiguration {
     }
 
     @Bean
-    ServerSentEvents serverSentEvents(JsonMapper mapper, EventService events) {
-        return new ServerSentEvents(mapper, events.mapper());
+    ServerSentEvents serverSentEvents(JsonMapper mapper, EventService events, UnreadAnswers unread) {
+        return new ServerSentEvents(mapper, events.mapper(), unread);
     }
 }

@@ -83,15 +83,19 @@ class EventFormats {
                     new EventPage(events.events(found.body().events()), found.body().next()),
                     found.position(),
                     found.known()));
-            case CLOUD_EVENTS -> found -> new Reply.Formatted(
-                    json.writeValueAsBytes(
-                            found.body().events().stream().map(this::cloudEvent).toList()),
-                    MediaTypes.CLOUD_EVENTS,
-                    found.position(),
-                    found.known());
-            case SHIVIZ -> found -> new Reply.Formatted(
-                    ShiViz.text(found.body().events()), "text/plain;charset=utf-8", found.position(), found.known());
+            case CLOUD_EVENTS -> found -> formatted(found, MediaTypes.CLOUD_EVENTS, client -> json.writeValue(
+                    client, found.body().events().stream().map(this::cloudEvent).iterator()));
+            case SHIVIZ -> found -> formatted(found, "text/plain;charset=utf-8", client -> {
+                for (var event : found.body().events()) {
+                    client.write(ShiViz.text(event));
+                }
+            });
         };
+    }
+
+    private static Reply formatted(Result.Ok<EventBatch> found, String type, Reply.Stream body) {
+        return new Reply.Formatted(body, StampedEvent.dataBytes(found.body().events()), type, found.position(),
+                found.known());
     }
 
     private static Format format(HttpServletRequest request) {
@@ -109,7 +113,8 @@ class EventFormats {
     Function<Result.Ok<StampedEvent>, Reply> ofOne(HttpServletRequest request) {
         return Format.accepted(request) == Format.CLOUD_EVENTS
                 ? found -> new Reply.Formatted(
-                        json.writeValueAsBytes(cloudEvent(found.body())),
+                        client -> json.writeValue(client, cloudEvent(found.body())),
+                        found.body().dataBytes(),
                         MediaTypes.CLOUD_EVENT,
                         found.position(),
                         found.known())
@@ -161,21 +166,19 @@ class EventFormats {
 
         private ShiViz() {}
 
-        static byte[] text(List<StampedEvent> events) {
+        static byte[] text(StampedEvent event) {
             StringBuilder text = new StringBuilder();
-            for (StampedEvent event : events) {
-                text.append(event.stamp().process()).append(" {");
-                event.stamp().vector().without(VectorClock.FLOOR).forEach((process, count) -> text
-                        .append(text.charAt(text.length() - 1) == '{' ? "" : ", ")
-                        .append('"')
-                        .append(process)
-                        .append("\":")
-                        .append(count));
-                text.append("}\n").append(event.topic()).append('/').append(event.sequence()).append(' ');
-                text.append(oneLine(event.type()));
-                event.key().ifPresent(key -> text.append(' ').append(oneLine(key)));
-                text.append('\n');
-            }
+            text.append(event.stamp().process()).append(" {");
+            event.stamp().vector().without(VectorClock.FLOOR).forEach((process, count) -> text
+                    .append(text.charAt(text.length() - 1) == '{' ? "" : ", ")
+                    .append('"')
+                    .append(process)
+                    .append("\":")
+                    .append(count));
+            text.append("}\n").append(event.topic()).append('/').append(event.sequence()).append(' ');
+            text.append(oneLine(event.type()));
+            event.key().ifPresent(key -> text.append(' ').append(oneLine(key)));
+            text.append('\n');
             return text.toString().getBytes(StandardCharsets.UTF_8);
         }
 

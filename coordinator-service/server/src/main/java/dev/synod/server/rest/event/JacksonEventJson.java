@@ -2,13 +2,12 @@ package dev.synod.server.rest.event;
 
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.server.rest.http.RawJson;
 import dev.synod.service.EventJson;
 import dev.synod.service.EventMapper;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.util.RawValue;
 
 /** Reads and writes the data of events with Jackson. Data that is JSON already stays unchanged. */
 public record JacksonEventJson(JsonMapper mapper) implements EventJson {
@@ -24,7 +23,7 @@ public record JacksonEventJson(JsonMapper mapper) implements EventJson {
 
     @Override
     public Object read(byte[] json) {
-        return new RawValue(new String(json, StandardCharsets.UTF_8));
+        return new RawJson(json);
     }
 
     @Override

@@ -1,10 +1,18 @@
 package dev.synod.server.rest.event;
 
 import dev.synod.coordination.StampedEvent;
+import dev.synod.server.rest.http.ClientConnection;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.service.EventMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Queue;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes events as server-sent events. It caches the newest ones, so that each is written once for all streams. */
@@ -12,20 +20,42 @@ final class ServerSentEvents {
 
     private static final int MOST_BYTES = 4 << 20;
 
-    private final JsonMapper mapper;
+    /** An event with more bytes of data is not copied: each stream that reads slowly would keep its own copy. */
+    private static final int LARGE = 16 << 10;
+
+    private static final byte[] END = {'\n', '\n'};
+
+    private final ObjectWriter json;
+    private final UnreadAnswers unread;
     private final EventMapper events;
     private final Map<Place, byte[]> newest = new LinkedHashMap<>();
     private long bytes;
 
     private record Place(String topic, long sequence) {}
 
-    ServerSentEvents(JsonMapper mapper, EventMapper events) {
-        this.mapper = mapper;
+    ServerSentEvents(JsonMapper mapper, EventMapper events, UnreadAnswers unread) {
+        json = mapper.writer()
+                .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .without(StreamWriteFeature.FLUSH_PASSED_TO_STREAM);
+        this.unread = unread;
         this.events = events;
     }
 
+    /** Writes the events, and removes each from the queue. */
+    void write(Queue<StampedEvent> news, ClientConnection connection, OutputStream client) throws IOException {
+        unread.write(connection, StampedEvent.dataBytes(news), () -> {
+            for (var event = news.poll(); event != null; event = news.poll()) {
+                if (event.dataBytes() > LARGE) {
+                    spell(event, client);
+                } else {
+                    client.write(text(event));
+                }
+            }
+        });
+    }
+
     /** The returned array is shared: callers must not change it. */
-    byte[] text(StampedEvent event) {
+    private byte[] text(StampedEvent event) throws IOException {
         Place place = new Place(event.topic().text(), event.sequence());
         synchronized (newest) {
             byte[] known = newest.get(place);
@@ -33,7 +63,9 @@ final class ServerSentEvents {
                 return known;
             }
         }
-        byte[] text = spelled(event);
+        var spelled = new ByteArrayOutputStream(1 << 10);
+        spell(event, spelled);
+        byte[] text = spelled.toByteArray();
         synchronized (newest) {
             if (newest.put(place, text) == null) {
                 bytes += text.length;
@@ -47,9 +79,10 @@ final class ServerSentEvents {
         return text;
     }
 
-    private byte[] spelled(StampedEvent event) {
-        return ("id: " + event.sequence() + "\nevent: " + event.type() + "\ndata: "
-                        + mapper.writeValueAsString(events.event(event)) + "\n\n")
-                .getBytes(StandardCharsets.UTF_8);
+    private void spell(StampedEvent event, OutputStream out) throws IOException {
+        var head = "id: " + event.sequence() + "\nevent: " + event.type() + "\ndata: ";
+        out.write(head.getBytes(StandardCharsets.UTF_8));
+        json.writeValue(out, events.event(event));
+        out.write(END);
     }
 }

@@ -10,6 +10,7 @@ import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.OneOrMore;
 import dev.synod.server.rest.http.Reply;
@@ -30,11 +31,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -185,8 +187,9 @@ class TopicController {
     Reply stream(@PathVariable String topic, HttpServletRequest request) {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID).map(String::valueOf);
         var after = last.or(() -> ApiParameter.AFTER_SEQUENCE.in(request));
-        var stream = new EventStream(events, texts, topic, after, contexts.knowing(request));
-        return streams.open(stream, events.overloaded());
+        var stream = new EventStream(events, texts, topic, after, contexts.knowing(request),
+                ClientConnection.of(request));
+        return streams.open(stream, events.overloaded().map(EventStream.News::new));
     }
 
     /**
@@ -195,24 +198,37 @@ class TopicController {
      * @param after the sequence after which the stream begins; empty to begin with the next new event
      */
     record EventStream(
-            EventService events, ServerSentEvents texts, String topic, Optional<String> after, RequestContext request)
-            implements StreamReplies.Source<EventBatch> {
+            EventService events,
+            ServerSentEvents texts,
+            String topic,
+            Optional<String> after,
+            RequestContext request,
+            ClientConnection connection)
+            implements StreamReplies.Source<EventStream.News> {
 
-        @Override
-        public Result<EventBatch> begin() {
-            return events.beginStream(topic, after, request);
-        }
+        /** A stream keeps its first and its last news for long, so they lose the events that are written. */
+        record News(Queue<StampedEvent> unwritten, long next) {
 
-        @Override
-        public Waited<Optional<EventBatch>> next(EventBatch last, Duration within) {
-            return events.next(topic, last.next(), within, request);
-        }
-
-        @Override
-        public void write(EventBatch news, OutputStream client) throws IOException {
-            for (StampedEvent event : news.events()) {
-                client.write(texts.text(event));
+            News(EventBatch batch) {
+                this(new ArrayDeque<>(batch.events()), batch.next());
             }
+        }
+
+        @Override
+        public Result<News> begin() {
+            return events.beginStream(topic, after, request).map(News::new);
+        }
+
+        @Override
+        public Waited<Optional<News>> next(News last, Duration within) {
+            return events.next(topic, last.next(), within, request) instanceof Waited.Answered(var batch)
+                    ? new Waited.Answered<>(batch.map(News::new))
+                    : new Waited.Closing<>();
+        }
+
+        @Override
+        public void write(News news, OutputStream client) throws IOException {
+            texts.write(news.unwritten(), connection, client);
         }
     }
 
@@ -239,8 +255,7 @@ class TopicController {
             @Override
             public Publication deserialize(JsonParser parser, DeserializationContext context) {
                 if (parser.hasToken(JsonToken.START_ARRAY)) {
-                    return new Publication(
-                            Form.ARRAY, Arrays.asList(context.readValue(parser, PublishRequest[].class)));
+                    return new Publication(Form.ARRAY, EventArrays.read(parser, context, PublishRequest.class));
                 }
                 var event = (PublishRequest) Objects.requireNonNull(ofEvent).deserialize(parser, context);
                 return new Publication(Form.ONE, Collections.singletonList(event));

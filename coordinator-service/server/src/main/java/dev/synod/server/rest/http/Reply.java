@@ -19,10 +19,10 @@ public sealed interface Reply {
     /**
      * A body in another format, with status 200.
      *
-     * @param bytes not copied; nobody may change them
+     * @param bytes about how much memory the body keeps until it is written
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares replies
-    record Formatted(byte[] bytes, String contentType, Position position, CausalContext known) implements Reply {}
+    record Formatted(Stream body, long bytes, String contentType, Position position, CausalContext known)
+            implements Reply {}
 
     /**
      * A file, with status 200.

@@ -2,6 +2,9 @@ package dev.synod.server.rest.http;
 
 import dev.synod.api.Problem;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.event.Event;
+import dev.synod.api.event.EventPage;
+import dev.synod.api.event.Neighbours;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.context.request.NativeWebRequest;
@@ -26,10 +30,15 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
     private static final String POSITION = "Synod-Position";
 
-    private final JsonMapper mapper;
+    /** About how much memory an answer keeps besides the data of events: that of a long listing. */
+    private static final long USUAL_BYTES = 1 << 20;
 
-    public ReplyWriter(JsonMapper mapper) {
+    private final JsonMapper mapper;
+    private final UnreadAnswers unread;
+
+    public ReplyWriter(JsonMapper mapper, UnreadAnswers unread) {
         this.mapper = mapper;
+        this.unread = unread;
     }
 
     JsonMapper mapper() {
@@ -67,11 +76,30 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
             ProblemResponses.write(refusal, mapper, response);
             return;
         }
-        switch (value) {
-            case Result<?> result -> write(result, status, response);
-            case Reply reply -> write(reply, status, response);
+        var reply = switch (value) {
+            case Result<?> result -> new Reply.Plain(result);
+            case Reply other -> other;
             case null, default -> throw new IllegalStateException("neither a Result nor a Reply: " + value);
+        };
+        if (reply instanceof Reply.Streamed || !request.getMethod().equals("GET")) {
+            write(reply, status, response); // streams count their news, and other answers are like their requests
+        } else {
+            unread.write(ClientConnection.of(request), USUAL_BYTES + size(reply), () -> write(reply, status, response));
         }
+    }
+
+    private static long size(Reply reply) {
+        return switch (reply) {
+            case Reply.Formatted formatted -> formatted.bytes();
+            case Reply.File file -> file.bytes().length;
+            case Reply.Plain(Result.Ok<?> ok) when ok.body() instanceof EventPage page -> size(page.events());
+            case Reply.Plain(Result.Ok<?> ok) when ok.body() instanceof Neighbours near -> size(near.events());
+            case Reply.Plain _, Reply.Created _, Reply.Streamed _ -> 0;
+        };
+    }
+
+    private static long size(List<Event> events) {
+        return events.stream().mapToLong(event -> event.data() instanceof RawJson data ? data.size() : 0).sum();
     }
 
     private void write(Reply reply, int status, HttpServletResponse response) throws IOException {
@@ -81,16 +109,21 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                 response.setHeader("Location", location);
                 write(result, status, response);
             }
-            case Reply.Formatted(var bytes, var contentType, var position, var known) -> {
+            case Reply.Formatted(var body, var _, var contentType, var position, var known) -> {
                 headers(position, known, response);
-                write(bytes, contentType, 200, response);
+                response.setStatus(200);
+                response.setContentType(contentType);
+                body.writeTo(response.getOutputStream());
             }
             case Reply.File(var bytes, var name, var position) -> {
                 headers(position, CausalContext.EMPTY, response);
                 response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
                 response.setHeader(
                         "Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(sha256(bytes)) + ":");
-                write(bytes, "application/octet-stream", 200, response);
+                response.setStatus(200);
+                response.setContentType("application/octet-stream");
+                response.setContentLength(bytes.length);
+                response.getOutputStream().write(bytes);
             }
             case Reply.Streamed(var stream, var position, var known) -> {
                 headers(position, known, response);
@@ -131,14 +164,6 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         if (!known.isEmpty() && known.isShort()) {
             response.setHeader(CausalContext.HEADER, known.toString());
         }
-    }
-
-    private static void write(byte[] bytes, String contentType, int status, HttpServletResponse response)
-            throws IOException {
-        response.setStatus(status);
-        response.setContentType(contentType);
-        response.setContentLength(bytes.length);
-        response.getOutputStream().write(bytes);
     }
 
     private static byte[] sha256(byte[] bytes) {

@@ -19,6 +19,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.event.TopicController.EventStream;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.rest.http.WaitingRequests;
 import dev.synod.server.wiring.MachineClock;
 import dev.synod.service.EventService;
@@ -79,9 +80,10 @@ class EventStreamTest {
 
     private Reply open(CausalContext known) {
         var waiter = new WaitingRequests(new Semaphore(1)).waiter(new MockHttpServletRequest(), Duration.ofSeconds(1));
-        var texts = new ServerSentEvents(new JsonMapper(), events.mapper());
-        var stream = new EventStream(events, texts, "t", Optional.of("0"), new RequestContext(known, waiter));
-        return streams.open(stream, events.overloaded());
+        var texts = new ServerSentEvents(new JsonMapper(), events.mapper(), new UnreadAnswers(1 << 20));
+        var request = new RequestContext(known, waiter);
+        var stream = new EventStream(events, texts, "t", Optional.of("0"), request, () -> false);
+        return streams.open(stream, events.overloaded().map(EventStream.News::new));
     }
 
     private static Reply.Streamed streamed(Reply reply) {

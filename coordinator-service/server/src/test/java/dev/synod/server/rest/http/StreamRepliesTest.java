@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 class StreamRepliesTest {
 
     private final Semaphore places = new Semaphore(1);
-    private final ReplyWriter writer = new ReplyWriter(new JsonMapper());
+    private final ReplyWriter writer = new ReplyWriter(new JsonMapper(), new UnreadAnswers(1 << 20));
     private final StreamReplies streams = new StreamReplies(places, Duration.ofSeconds(1));
 
     /** A browser closes its stream whenever it leaves a page. */

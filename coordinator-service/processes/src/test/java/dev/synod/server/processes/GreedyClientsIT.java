@@ -1,0 +1,134 @@
+package dev.synod.server.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.testreport.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Requests whose answers or remains take far more memory than they do cannot end a node. */
+@Tag("long")
+@Timeout(180)
+class GreedyClientsIT {
+
+    private static final Path HOME = Path.of("target", "processes", "greedy-clients");
+    private static final String DATA = "x".repeat(250_000);
+
+    private final int port = Ports.free();
+    private final InstanceProcess node = new InstanceProcess(
+            HOME.resolve("node.log"),
+            port,
+            List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"),
+            List.of("--server.port=" + port, "--synod.node.data-dir=" + HOME.resolve("data")));
+    private final LeanClient client = new LeanClient(port);
+    private final List<Socket> readers = new ArrayList<>();
+
+    @BeforeEach
+    void start() {
+        ClusterOfProcesses.emptied(HOME);
+        node.start().awaitReady(ClusterOfProcesses.START);
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        for (var reader : readers) {
+            reader.close();
+        }
+        client.close();
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events", "events?format=cloudevents"})
+    void manyThatReadNothingShareTheEvents(String path) throws IOException {
+        publish(60);
+
+        for (int reader = 0; reader < 100; reader++) {
+            beginToRead("/v1/topics/big/" + path);
+        }
+
+        assertThat(client.call("GET", "/v1/topics/big/events", "").body()).hasSizeGreaterThan(60 * DATA.length());
+    }
+
+    /** Each reader gets other events, which the topic deletes soon after. Together they are 300 MB. */
+    @Test
+    void thoseThatReadNothingDoNotKeepDeletedEvents() throws IOException {
+        for (int round = 0; round < 20; round++) {
+            publish(60);
+            beginToRead("/v1/topics/big/events?after=" + 60 * round);
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    @Test
+    void streamsThatHaveReadAllDoNotKeepTheirFirstEvents() throws IOException {
+        for (int round = 0; round < 20; round++) {
+            publish(60);
+            var stream = beginToRead("/v1/topics/big/stream?after=" + 60 * round);
+            Thread.startVirtualThread(() -> readAll(stream));
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    @Test
+    void theFieldNamesOfRequestsAreForgotten() throws IOException {
+        for (int request = 0; request < 200; request++) {
+            var names = IntStream.range(20 * request, 20 * request + 20)
+                    .mapToObj(number -> "\"" + number + "n".repeat(49_000) + "\":1")
+                    .collect(Collectors.joining(","));
+
+            assertThat(client.call("POST", "/v1/stamps/compare", "{\"a\":{\"vector\":{" + names + "}}}").status())
+                    .isEqualTo(400);
+        }
+    }
+
+    private void publish(int events) throws IOException {
+        var opened = client.call("POST", "/v1/sessions", "{\"process\":\"writer\",\"ttl\":\"5m\"}");
+        var session = "writer@" + opened.body().replaceAll("(?s).*?writer@(\\d+).*", "$1");
+        var event = "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":\"" + DATA + "\"}";
+        var four = "[" + String.join(",", Collections.nCopies(4, event)) + "]";
+        for (int published = 0; published < events; published += 4) {
+            assertThat(client.call("POST", "/v1/topics/big/events", four).status()).isEqualTo(201);
+        }
+    }
+
+    /** Reads only the status of the answer. */
+    private Socket beginToRead(String path) throws IOException {
+        var socket = new Socket();
+        readers.add(socket);
+        socket.setReceiveBufferSize(64 << 10);
+        socket.setSoTimeout((int) Duration.ofSeconds(30).toMillis());
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        var request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        return socket;
+    }
+
+    private static void readAll(Socket stream) {
+        try {
+            stream.getInputStream().skipNBytes(Long.MAX_VALUE);
+        } catch (IOException closed) {
+            // The test is over.
+        }
+    }
+}
