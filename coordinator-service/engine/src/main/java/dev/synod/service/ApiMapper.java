@@ -158,8 +158,8 @@ public final class ApiMapper {
                 lock.name().text(),
                 lock.holders().stream().findFirst().map(holder -> mode(holder.mode())),
                 newestToken(lock).map(FencingToken::number),
-                holds(lock.holders()),
-                lock.waiting().stream().map(ApiMapper::waiting).toList());
+                new MappedList<>(lock.holders(), ApiMapper::hold),
+                new MappedList<>(lock.waiting(), ApiMapper::waiting));
     }
 
     /** Returns the largest token among the lock's current holders; empty if nobody holds it. */
@@ -189,7 +189,7 @@ public final class ApiMapper {
                 election.name().text(),
                 election.leader().flatMap(CandidateView::term).map(FencingToken::number),
                 election.leader().map(ApiMapper::candidate),
-                election.candidates().stream().map(ApiMapper::candidate).toList(),
+                new MappedList<>(election.candidates(), ApiMapper::candidate),
                 election.position().number());
     }
 

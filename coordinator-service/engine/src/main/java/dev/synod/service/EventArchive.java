@@ -34,8 +34,8 @@ public interface EventArchive {
     List<StampedEvent> find(Collection<EventId> ids);
 
     /**
-     * Returns events that happened after this one, oldest first. It looks at the next {@code limit} events whose vector
-     * clock contains this event's process.
+     * Returns events that happened after this one and after none of the others, oldest first. It looks at the next
+     * {@code limit} events whose vector clock contains this event's process.
      */
     List<StampedEvent> knowing(StampedEvent event, int limit);
 }

@@ -372,6 +372,6 @@ public final class LockService {
     }
 
     private static List<String> texts(List<SessionId> sessions) {
-        return sessions.stream().map(SessionId::toString).toList();
+        return new MappedList<>(sessions, SessionId::toString);
     }
 }

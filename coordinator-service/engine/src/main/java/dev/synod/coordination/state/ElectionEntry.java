@@ -20,6 +20,9 @@ import java.util.TreeSet;
 /** An election with at least one candidate. */
 final class ElectionEntry {
 
+    /** The view of an election with so many candidates is kept, since all its watchers want it at once. */
+    private static final int MANY = 64;
+
     private final ElectionName name;
     private final Map<CandidateName, CandidateEntry> candidates = new LinkedHashMap<>(4);
     private final NavigableSet<CandidateEntry> succession = new TreeSet<>(CandidateEntry.SUCCESSION);
@@ -27,6 +30,7 @@ final class ElectionEntry {
     /** The position of the last change of leadership. While there is a leader, it is also the leader's term. */
     private Position position;
     private CausalContext left = CausalContext.EMPTY;
+    private Optional<ElectionView> view = Optional.empty();
 
     ElectionEntry(ElectionName name, Position position) {
         this.name = name;
@@ -48,6 +52,7 @@ final class ElectionEntry {
 
     void leave(CausalContext context) {
         left = context;
+        view = Optional.empty();
     }
 
     Optional<CandidateName> leader() {
@@ -79,6 +84,7 @@ final class ElectionEntry {
     }
 
     void remove(CandidateName candidate) {
+        view = Optional.empty();
         CandidateEntry removed = candidates.remove(candidate);
         if (removed != null) {
             succession.remove(removed);
@@ -102,6 +108,7 @@ final class ElectionEntry {
                 () -> "election " + name + " led by " + next + " among " + candidates.keySet());
         leader = next;
         position = at;
+        view = Optional.empty();
     }
 
     /** Writes all but the candidates. */
@@ -129,10 +136,12 @@ final class ElectionEntry {
     }
 
     ElectionView seen() {
-        return new ElectionView(
+        var seen = view.orElseGet(() -> new ElectionView(
                 name,
                 leader.flatMap(this::find).map(this::seen),
                 succession.stream().map(this::seen).toList(),
-                position);
+                position));
+        view = size() < MANY ? Optional.empty() : Optional.of(seen);
+        return seen;
     }
 }

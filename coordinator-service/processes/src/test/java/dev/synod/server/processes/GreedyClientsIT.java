@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +92,64 @@ class GreedyClientsIT {
     }
 
     @Test
+    void manyThatReadNothingShareALargeElection() throws Exception {
+        var value = "v".repeat(1_000);
+        putAll(6_000, "/v1/elections/big/candidates/", "{\"ttl\":\"10m\",\"value\":\"" + value + "\"}");
+
+        for (int reader = 0; reader < 60; reader++) {
+            beginToRead("/v1/elections/big/stream");
+        }
+
+        assertThat(client.call("DELETE", "/v1/elections/big/candidates/c0", "").status()).isEqualTo(204);
+        assertThat(client.call("GET", "/v1/elections/big", "").body()).doesNotContain("\"c0\"").contains("\"c5999\"");
+    }
+
+    /** Each answer names 50,000 sessions with long names. */
+    @Test
+    void manyThatAskWhoWaitsTakeTurns() throws Exception {
+        var process = "p".repeat(200);
+        putAll(1_600, "/v1/locks/big/holds/", "{\"ttl\":\"10m\",\"queue\":true,\"process\":\"" + process + "\"}");
+
+        for (int reader = 0; reader < 100; reader++) {
+            ask("/v1/cluster/waits");
+        }
+
+        for (var reader : readers) {
+            assertThat(reader.getInputStream().readNBytes(12)).asString().isIn("HTTP/1.1 200", "HTTP/1.1 503");
+        }
+        assertThat(client.call("GET", "/v1/cluster/waits", "").status()).as("a slow one leaves").isEqualTo(200);
+    }
+
+    @Test
+    void aSecondSnapshotIsRefusedUntilTheFirstIsRead() throws IOException {
+        publish(60);
+        var first = beginToRead("/v1/cluster/snapshot");
+
+        assertThat(client.call("GET", "/v1/cluster/snapshot", "").status()).isEqualTo(503);
+
+        first.getInputStream().skipNBytes(60L * DATA.length());
+        beginToRead("/v1/cluster/snapshot");
+    }
+
+    /** Puts so many things below a path, named c0, c1 and so on. */
+    private void putAll(int count, String path, String body) throws Exception {
+        var parts = IntStream.range(0, 16).<Callable<Boolean>>mapToObj(part -> () -> {
+            try (var own = new LeanClient(port)) {
+                for (int number = part; number < count; number += 16) {
+                    var answer = own.call("PUT", path + "c" + number, body);
+                    assertThat(answer.status()).as(answer.body()).isIn(200, 202);
+                }
+            }
+            return true;
+        });
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var part : threads.invokeAll(parts.toList())) {
+                part.get();
+            }
+        }
+    }
+
+    @Test
     void theFieldNamesOfRequestsAreForgotten() throws IOException {
         for (int request = 0; request < 200; request++) {
             var names = IntStream.range(20 * request, 20 * request + 20)
@@ -113,6 +173,12 @@ class GreedyClientsIT {
 
     /** Reads only the status of the answer. */
     private Socket beginToRead(String path) throws IOException {
+        var socket = ask(path);
+        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        return socket;
+    }
+
+    private Socket ask(String path) throws IOException {
         var socket = new Socket();
         readers.add(socket);
         socket.setReceiveBufferSize(64 << 10);
@@ -120,7 +186,6 @@ class GreedyClientsIT {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         var request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
         return socket;
     }
 

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.springframework.data.domain.Sort;
 import org.springframework.data.jpa.domain.Specification;
 
@@ -34,6 +33,8 @@ public final class ArchiveReader {
 
     /** With so many bytes of data, a page ends. */
     private static final long LARGE = 2L << 20;
+
+    private static final long MOST_OF_EFFECTS = 16L << 20;
 
     private static final Sort BY_SEQUENCE = Sort.by("place.sequence");
     private static final Sort BY_LEDGER = Sort.by("position", "place.topic", "place.sequence");
@@ -85,28 +86,15 @@ public final class ArchiveReader {
                 database.events().firstAfter(cluster, read.topic(), through));
     }
 
+    /** Stops when the page is large, to save memory; the caller asks for the rest later. */
     private List<StampedEvent> page(EventFilter query, SequenceRange of, int limit) {
-        return inParts(
-                last -> matching(query).and((row, all, is) -> is.between(
-                        row.get("place").get("sequence"),
-                        last.map(StampedEvent::sequence).orElse(of.after()) + 1,
-                        of.through())),
-                BY_SEQUENCE,
-                limit);
-    }
-
-    /**
-     * Reads a few rows at a time, and stops when they are large together.
-     *
-     * @param after selects the rows after the last event that was read, or all if none was
-     */
-    private List<StampedEvent> inParts(
-            Function<Optional<StampedEvent>, Specification<EventRow>> after, Sort order, int limit) {
         var found = new ArrayList<StampedEvent>();
         while (found.size() < limit && !isLarge(found)) {
+            long from = found.isEmpty() ? of.after() : lastOf(found);
+            Specification<EventRow> within = (row, all, is) ->
+                    is.between(row.get("place").get("sequence"), from + 1, of.through());
             int most = Math.min(AT_ONCE, limit - found.size());
-            var last = found.isEmpty() ? Optional.<StampedEvent>empty() : Optional.of(found.getLast());
-            List<StampedEvent> some = read(after.apply(last), order, most);
+            List<StampedEvent> some = read(matching(query).and(within), BY_SEQUENCE, most);
             found.addAll(some);
             if (some.size() < most) {
                 break;
@@ -132,8 +120,8 @@ public final class ArchiveReader {
     }
 
     /**
-     * Events whose stamp includes this one, oldest first. Checks only the first {@code limit} events that know its
-     * process, or that have a floor; fewer if they are large.
+     * Events whose stamp includes this one, and none of the others; oldest first. Checks only the first {@code limit}
+     * events that know its process, or that have a floor. Ends sooner if those that it has found take 16 MiB.
      */
     public List<StampedEvent> knowing(StampedEvent event, int limit) {
         String process = event.id().process();
@@ -146,9 +134,22 @@ public final class ArchiveReader {
                         is.notEqual(row.get("process"), process),
                         is.greaterThan(row.get("number"), event.id().number())));
         var all = matching(EventFilter.ALL).and(naming);
-        return inParts(last -> last.map(it -> all.and(behind(it))).orElse(all), BY_LEDGER, limit).stream()
-                .filter(later -> later.stamp().knows(event.stamp()))
-                .toList();
+        var found = new ArrayList<StampedEvent>();
+        var rest = all;
+        for (int left = limit; left > 0 && StampedEvent.dataBytes(found) < MOST_OF_EFFECTS; left -= AT_ONCE) {
+            var some = read(rest, BY_LEDGER, Math.min(AT_ONCE, left));
+            for (var later : some) {
+                var stamp = later.stamp();
+                if (stamp.knows(event.stamp()) && found.stream().noneMatch(near -> stamp.knows(near.stamp()))) {
+                    found.add(later);
+                }
+            }
+            if (some.size() < AT_ONCE) {
+                break;
+            }
+            rest = all.and(behind(some.getLast()));
+        }
+        return found;
     }
 
     /** The rows after this event in the order {@link #BY_LEDGER}. */

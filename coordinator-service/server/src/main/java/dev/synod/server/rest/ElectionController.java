@@ -10,10 +10,12 @@ import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
@@ -24,9 +26,11 @@ import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,13 +50,19 @@ class ElectionController {
     private final RequestContexts contexts;
     private final StreamReplies streams;
     private final JsonMapper mapper;
+    private final UnreadAnswers unread;
 
     ElectionController(
-            ElectionService elections, RequestContexts contexts, StreamReplies streams, JsonMapper mapper) {
+            ElectionService elections,
+            RequestContexts contexts,
+            StreamReplies streams,
+            JsonMapper mapper,
+            UnreadAnswers unread) {
         this.elections = elections;
         this.contexts = contexts;
         this.streams = streams;
         this.mapper = mapper;
+        this.unread = unread;
     }
 
     @GetMapping(produces = MediaTypes.JSON)
@@ -123,8 +133,9 @@ class ElectionController {
             body = Election.class)
     Reply stream(@PathVariable String election, HttpServletRequest request) {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID);
-        var stream = new ElectionStream(elections, mapper, election, last, contexts.of(request));
-        return streams.open(stream, elections.overloaded());
+        var stream = new ElectionStream(
+                elections, mapper, election, last, contexts.of(request), unread, ClientConnection.of(request));
+        return streams.open(stream, elections.overloaded().map(ElectionStream.News::new));
     }
 
     @PostMapping(path = "/{election}/transfer", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -144,25 +155,45 @@ class ElectionController {
      * @param last position of the newest change that the client has seen; empty if it has seen none
      */
     record ElectionStream(
-            ElectionService elections, JsonMapper mapper, String election, Optional<Long> last, RequestContext request)
-            implements StreamReplies.Source<Election> {
+            ElectionService elections,
+            JsonMapper mapper,
+            String election,
+            Optional<Long> last,
+            RequestContext request,
+            UnreadAnswers unread,
+            ClientConnection connection)
+            implements StreamReplies.Source<ElectionStream.News> {
 
-        @Override
-        public Result<Election> begin() {
-            return elections.election(election, request);
+        /** The most that a candidate keeps in memory, with its value. */
+        private static final long CANDIDATE_BYTES = 1_500;
+
+        /** A stream keeps its first and its last news for long, so they lose the election when it is written. */
+        record News(Queue<Election> unwritten, long position) {
+
+            News(Election election) {
+                this(new ArrayDeque<>(List.of(election)), election.position());
+            }
         }
 
         @Override
-        public Waited<Optional<Election>> next(Election seen, Duration within) {
-            return elections.next(election, Math.max(seen.position(), last.orElse(0L)), within, request);
+        public Result<News> begin() {
+            return elections.election(election, request).map(News::new);
         }
 
         @Override
-        public void write(Election news, OutputStream client) throws IOException {
+        public Waited<Optional<News>> next(News seen, Duration within) {
+            long after = Math.max(seen.position(), last.orElse(0L));
+            return elections.next(election, after, within, request) instanceof Waited.Answered(var changed)
+                    ? new Waited.Answered<>(changed.map(News::new))
+                    : new Waited.Closing<>();
+        }
+
+        @Override
+        public void write(News news, OutputStream client) throws IOException {
+            var changed = news.unwritten().remove();
             if (last.isEmpty() || news.position() > last.get()) {
-                String event =
-                        "event: leader\nid: " + news.position() + "\ndata: " + mapper.writeValueAsString(news) + "\n\n";
-                client.write(event.getBytes(StandardCharsets.UTF_8));
+                unread.write(connection, CANDIDATE_BYTES * changed.candidates().size(), () -> StreamReplies.write(
+                        "event: leader\nid: " + news.position(), changed, mapper, client));
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.synod.api.ProblemList;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Caller;
@@ -35,6 +36,7 @@ class ExplanationController {
     }
 
     @GetMapping("/problems")
+    @LargeRead
     @RequiresRight(Operation.READ_CLUSTER)
     @ApiOperation(
             description = "Lists what somebody should look at now, errors first. Leaves out what the caller may not "
@@ -46,6 +48,7 @@ class ExplanationController {
     }
 
     @GetMapping("/locks/{lock}/explanation")
+    @LargeRead
     @AcceptsParameters(ApiParameter.LOCAL_CONSISTENCY)
     @RequiresRight(Operation.READ_LOCKS)
     @ApiOperation(
@@ -57,6 +60,7 @@ class ExplanationController {
     }
 
     @GetMapping("/elections/{election}/explanation")
+    @LargeRead
     @AcceptsParameters(ApiParameter.LOCAL_CONSISTENCY)
     @RequiresRight(Operation.READ_ELECTIONS)
     @ApiOperation(
@@ -68,6 +72,7 @@ class ExplanationController {
     }
 
     @GetMapping("/jobs/{job}/explanation")
+    @LargeRead
     @AcceptsParameters({ApiParameter.FIRING, ApiParameter.LOCAL_CONSISTENCY})
     @RequiresRight(Operation.READ_JOBS)
     @ApiOperation(

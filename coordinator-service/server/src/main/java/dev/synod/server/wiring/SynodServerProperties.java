@@ -78,7 +78,8 @@ public record SynodServerProperties(
      *     of a failure
      * @param patience how long a node waits for a heartbeat before it tries to elect another president. Too short
      *     changes presidents because of a slow disk or a garbage collection; too long leaves the cluster without a
-     *     president. While events are large, nodes wait three times as long
+     *     president. While events are large, nodes wait three times as long; while disks are slow, up to
+     *     eight times
      */
     public record Consensus(
             @DefaultValue("50ms") Duration heartbeat, @DefaultValue("400ms") Duration patience) {}

@@ -3,6 +3,10 @@ package dev.synod.server.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.clock.CausalStamp;
+import dev.synod.api.clock.LamportClock;
+import dev.synod.api.clock.VectorClock;
+import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
@@ -10,6 +14,7 @@ import dev.synod.server.archive.Archive.WriteResult;
 import dev.synod.service.EventFilter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -66,18 +71,29 @@ abstract class ArchiveContract {
         assertThat(reader.find(new EventId(Story.B, 16))).isEmpty();
     }
 
+    /** Before the only effect stand more large events than one query reads. They know only an earlier event. */
     @Test
-    void laterEventsAreFoundInTheOrderOfTheLedgerOverSeveralQueries() {
-        var reader = filled(open(), 100).reader();
+    void anEffectIsFoundBehindManyLargeEvents() {
+        var archive = open(event -> '"' + "x".repeat(250_000) + '"');
+        var events = new ArrayList<>(Story.between(0, 3));
+        for (long number = 2; number <= 42; number++) {
+            var known = VectorClock.from(Map.of(Story.B, number, Story.A, number < 40 ? 1L : 2L));
+            events.add(new StampedEvent(
+                    new EventId(Story.B, number), Story.topic(2), number, "plain", Optional.empty(),
+                    EventContent.Json.of("0"), new Position(number + 2), List.of(),
+                    new CausalStamp(Story.B, new LamportClock(number + 2), known), Story.at(number)));
+        }
+        assertThat(archive.append(FIRST, Position.ZERO, events)).isEqualTo(WriteResult.ALL);
 
-        assertThat(reader.knowing(Story.event(1), 50)).isEqualTo(Story.between(1, 51));
+        assertThat(archive.reader().knowing(Story.event(3), 500))
+                .map(StampedEvent::id)
+                .containsExactly(new EventId(Story.B, 40));
     }
 
     @Test
     void onlyAFewLargeEventsAreReadAtOnce() {
         var reader = filled(open(event -> '"' + "x".repeat(250_000) + '"'), 60).reader();
 
-        assertThat(reader.knowing(Story.event(1), 500).size()).isBetween(1, 20);
         var page = reader.excerpt(Story.topic(1), 0, EventFilter.ALL, 1_000);
         assertThat(page.events().size()).isBetween(1, 20).isEqualTo((int) page.through());
     }

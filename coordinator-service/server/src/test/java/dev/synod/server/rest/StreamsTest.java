@@ -8,6 +8,7 @@ import dev.synod.server.rest.ElectionController.ElectionStream;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.service.ElectionService;
 import dev.synod.service.Result;
 import java.io.ByteArrayOutputStream;
@@ -113,8 +114,9 @@ class StreamsTest {
 
     private Reply open(String name, Semaphore places) {
         var request = contexts.of(new MockHttpServletRequest());
-        var stream = new ElectionStream(elections, mapper, name, Optional.empty(), request);
-        return new StreamReplies(places, Duration.ofMillis(20)).open(stream, elections.overloaded());
+        var stream = new ElectionStream(
+                elections, mapper, name, Optional.empty(), request, new UnreadAnswers(1 << 20), () -> false);
+        return new StreamReplies(places, Duration.ofMillis(20)).open(stream, elections.overloaded().map(ElectionStream.News::new));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
@@ -102,6 +103,7 @@ class ClusterController {
     }
 
     @GetMapping(path = "/snapshot", produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    @LargeRead(atOnce = 1)
     @RequiresRight(Operation.TAKE_SNAPSHOTS)
     @ApiOperation(
             description =
@@ -122,6 +124,7 @@ class ClusterController {
     }
 
     @GetMapping(path = "/waits", produces = MediaTypes.JSON)
+    @LargeRead
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_CLUSTER)
     @ApiOperation(

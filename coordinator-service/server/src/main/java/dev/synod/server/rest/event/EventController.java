@@ -7,6 +7,7 @@ import dev.synod.api.event.Neighbours;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
@@ -63,6 +64,7 @@ class EventController {
     }
 
     @GetMapping(path = "/causes", produces = MediaTypes.JSON)
+    @LargeRead(atOnce = 2)
     @AcceptsParameters({ApiParameter.LIMIT, ApiParameter.CONSISTENCY, ApiParameter.SYNOD_CONTEXT})
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.NAMES_IN_STATE)
     @ApiOperation(
@@ -76,6 +78,7 @@ class EventController {
     }
 
     @GetMapping(path = "/effects", produces = MediaTypes.JSON)
+    @LargeRead(atOnce = 2)
     @AcceptsParameters({ApiParameter.LIMIT, ApiParameter.CONSISTENCY, ApiParameter.SYNOD_CONTEXT})
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.NAMES_IN_STATE)
     @ApiOperation(

@@ -2,17 +2,15 @@ package dev.synod.server.rest.event;
 
 import dev.synod.coordination.StampedEvent;
 import dev.synod.server.rest.http.ClientConnection;
+import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.service.EventMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
-import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes events as server-sent events. It caches the newest ones, so that each is written once for all streams. */
@@ -23,9 +21,7 @@ final class ServerSentEvents {
     /** An event with more bytes of data is not copied: each stream that reads slowly would keep its own copy. */
     private static final int LARGE = 16 << 10;
 
-    private static final byte[] END = {'\n', '\n'};
-
-    private final ObjectWriter json;
+    private final JsonMapper mapper;
     private final UnreadAnswers unread;
     private final EventMapper events;
     private final Map<Place, byte[]> newest = new LinkedHashMap<>();
@@ -34,9 +30,7 @@ final class ServerSentEvents {
     private record Place(String topic, long sequence) {}
 
     ServerSentEvents(JsonMapper mapper, EventMapper events, UnreadAnswers unread) {
-        json = mapper.writer()
-                .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
-                .without(StreamWriteFeature.FLUSH_PASSED_TO_STREAM);
+        this.mapper = mapper;
         this.unread = unread;
         this.events = events;
     }
@@ -80,9 +74,6 @@ final class ServerSentEvents {
     }
 
     private void spell(StampedEvent event, OutputStream out) throws IOException {
-        var head = "id: " + event.sequence() + "\nevent: " + event.type() + "\ndata: ";
-        out.write(head.getBytes(StandardCharsets.UTF_8));
-        json.writeValue(out, events.event(event));
-        out.write(END);
+        StreamReplies.write("id: " + event.sequence() + "\nevent: " + event.type(), events.event(event), mapper, out);
     }
 }

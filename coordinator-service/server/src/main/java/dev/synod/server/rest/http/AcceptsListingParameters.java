@@ -16,4 +16,5 @@ import java.lang.annotation.Target;
     ApiParameter.AFTER,
     ApiParameter.CONSISTENCY
 })
+@LargeRead
 public @interface AcceptsListingParameters {}

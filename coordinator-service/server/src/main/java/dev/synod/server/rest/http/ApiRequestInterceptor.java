@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
@@ -22,16 +23,21 @@ import org.springframework.web.servlet.HandlerInterceptor;
  * Checks each request of the API before its endpoint. Refuses unknown and repeated query parameters, and parameters in
  * the path. Notes the time in {@code Synod-Timeout}.
  *
- * <p>Lets a request with the header {@code Synod-After} wait until this instance has learned that position.
+ * <p>Lets a request with the header {@code Synod-After} wait until this instance has learned that position, and a
+ * {@link LargeRead} until it has its turn.
  *
  * <p>It is an interceptor, not a filter, because it must know the endpoint. A request without a query needs two checks.
  */
 public final class ApiRequestInterceptor implements HandlerInterceptor {
 
+    /** The request attribute that ends the turn of a large read. */
+    private static final String TURN = ApiRequestInterceptor.class.getName() + ".turn";
+
     private final NodeClient node;
     private final RequestContexts contexts;
     private final ReplyWriter writer;
     private final Map<Method, Set<String>> known = new ConcurrentHashMap<>();
+    private final Map<Method, ClientRoom> rooms = new ConcurrentHashMap<>();
 
     public ApiRequestInterceptor(NodeClient node, RequestContexts contexts, ReplyWriter writer) {
         this.node = node;
@@ -45,15 +51,38 @@ public final class ApiRequestInterceptor implements HandlerInterceptor {
         checkParameters(request, handler);
         RequestContexts.readTimeout(request);
         var after = RequestContexts.position(request, RequestContexts.SYNOD_AFTER);
-        if (after.isEmpty()) {
-            return true;
-        }
-        var reached = node.awaitPosition(new Position(after.get()), contexts.of(request));
-        if (reached instanceof Result.Failed<Result.Done> late) {
+        var reached = after.map(position -> node.awaitPosition(new Position(position), contexts.of(request)));
+        if (reached.isPresent() && reached.get() instanceof Result.Failed<Result.Done> late) {
             writer.write(late, HttpServletResponse.SC_OK, response);
             return false;
         }
+        if (handler instanceof HandlerMethod method && !awaitTurn(request, method)) {
+            writer.write(node.overloaded(), HttpServletResponse.SC_OK, response);
+            return false;
+        }
         return true;
+    }
+
+    private boolean awaitTurn(HttpServletRequest request, HandlerMethod method) {
+        var large = method.getMethodAnnotation(LargeRead.class);
+        if (large == null) {
+            return true;
+        }
+        var room = rooms.computeIfAbsent(method.getMethod(), first -> new ClientRoom(large.atOnce()));
+        var client = ClientConnection.of(request);
+        boolean hasTurn = large.atOnce() == 1 ? room.enterIfFree(client, 1) : room.enter(client, 1);
+        if (hasTurn) {
+            request.setAttribute(TURN, (Runnable) () -> room.leave(client, 1));
+        }
+        return hasTurn;
+    }
+
+    @Override
+    public void afterCompletion(
+            HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception thrown) {
+        if (request.getAttribute(TURN) instanceof Runnable end) {
+            end.run();
+        }
     }
 
     private void checkParameters(HttpServletRequest request, Object handler) {

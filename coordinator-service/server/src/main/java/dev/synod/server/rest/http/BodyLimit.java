@@ -11,10 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -30,15 +27,13 @@ public final class BodyLimit extends HttpFilter {
     /** Up to this size, a body costs no more memory than the rest of its request. */
     private static final int SMALL = 16 << 10;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-
     private final transient JsonMapper mapper;
-    private final transient Room room;
+    private final transient ClientRoom room;
 
     /** @param most total size in bytes of the large bodies that are read at once; 1 MiB or more */
     public BodyLimit(JsonMapper mapper, int most) {
         this.mapper = mapper;
-        this.room = new Room(new Semaphore(most, true), new ClientPlaces());
+        this.room = new ClientRoom(most);
     }
 
     /** The problem for a body over the limit. */
@@ -83,38 +78,12 @@ public final class BodyLimit extends HttpFilter {
         }
     }
 
-    /** The part of the heap for large bodies. */
-    private record Room(Semaphore bytes, ClientPlaces clients) {
-
-        /** Waits for room. If there is none in time, the first client that is slow to send its body must leave. */
-        boolean enter(ClientConnection client, int length) {
-            if (!hasRoomFor(length) && !(clients.makeRoom() && hasRoomFor(length))) {
-                return false;
-            }
-            return clients.enter(client, Integer.MAX_VALUE);
-        }
-
-        private boolean hasRoomFor(int length) {
-            try {
-                return bytes.tryAcquire(length, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            } catch (InterruptedException stopping) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
-        }
-
-        void leave(ClientConnection client, int length) {
-            clients.leave(client);
-            bytes.release(length);
-        }
-    }
-
     private static final class Limited extends HttpServletRequestWrapper {
 
-        private final Room room;
+        private final ClientRoom room;
         private boolean isLarge;
 
-        private Limited(HttpServletRequest request, Room room) {
+        private Limited(HttpServletRequest request, ClientRoom room) {
             super(request);
             this.room = room;
         }

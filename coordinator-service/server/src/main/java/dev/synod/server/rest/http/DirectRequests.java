@@ -125,6 +125,8 @@ public final class DirectRequests {
             refuse(Objects.requireNonNullElse(thrown.getCause(), thrown), response);
         } catch (IllegalAccessException | RuntimeException thrown) {
             refuse(thrown, response);
+        } finally {
+            rules.afterCompletion(call.request(), response, call.endpoint().handler(), null);
         }
     }
 

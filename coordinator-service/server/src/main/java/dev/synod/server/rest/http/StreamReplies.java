@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends streams of server-sent events. The virtual thread of the request writes its stream. */
 public final class StreamReplies {
@@ -16,6 +18,8 @@ public final class StreamReplies {
     public static final Duration COMMENT_EVERY = Duration.ofSeconds(15);
 
     private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.UTF_8);
+
+    private static final byte[] END = {'\n', '\n'};
 
     private final Semaphore places;
     private final Duration commentEvery;
@@ -42,6 +46,19 @@ public final class StreamReplies {
         Waited<Optional<T>> next(T last, Duration within);
 
         void write(T news, OutputStream client) throws IOException;
+    }
+
+    /**
+     * Writes one server-sent event. Its data is never in memory as a whole.
+     *
+     * @param fields the lines before the data
+     */
+    public static void write(String fields, Object data, JsonMapper mapper, OutputStream client) throws IOException {
+        client.write((fields + "\ndata: ").getBytes(StandardCharsets.UTF_8));
+        mapper.writer()
+                .withoutFeatures(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+                .writeValue(client, data);
+        client.write(END);
     }
 
     /** Opens a stream, or returns {@code overloaded} if too many are open. */

@@ -73,7 +73,8 @@ public final class UnreadAnswers {
             if (now - answer.began() < USUAL_NANOS || taken.get() - largest() <= most) {
                 return;
             }
-            if (answer.client().isAwaited() && forget(entry.getKey())) {
+            boolean isHuge = answer.bytes() > most && answer.bytes() == largest();
+            if (!isHuge && answer.client().isAwaited() && forget(entry.getKey())) {
                 answer.client().disconnect();
             }
         }

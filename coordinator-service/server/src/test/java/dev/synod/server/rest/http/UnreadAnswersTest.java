@@ -31,9 +31,9 @@ class UnreadAnswersTest {
 
     @Test
     void oneHugeAnswerMayTakeItsTime() throws IOException {
-        writeAtOnce(Duration.ofSeconds(2), 1_000, 41, 42);
+        writeAtOnce(Duration.ofSeconds(2), 1_000, 41, 42, 43);
 
-        assertThat(disconnected).isEmpty();
+        assertThat(disconnected).containsExactly(41L);
     }
 
     @Test
