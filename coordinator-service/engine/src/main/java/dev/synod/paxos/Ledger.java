@@ -27,6 +27,9 @@ final class Ledger {
     private Slot truncated = Slot.ZERO;
     private Slot last = Slot.ZERO;
 
+    /** Of all pages. The node asks for it with each message. */
+    private long bytes;
+
     private static final class Page {
 
         private final Decree[] decrees = new Decree[PAGE];
@@ -92,6 +95,10 @@ final class Ledger {
 
     /** Returns about how many bytes the decrees after {@code through} take, which must not be truncated. */
     long bytesAfter(Slot through) {
+        return through.equals(truncated) ? bytes : addUp(through);
+    }
+
+    private long addUp(Slot through) {
         int first = place(through.next());
         long after = 0;
         for (int page = first / PAGE; page < pages.size(); page++) {
@@ -107,6 +114,7 @@ final class Ledger {
             pages.add(new Page());
         }
         pages.getLast().put(at % PAGE, decree);
+        bytes += OVERHEAD + decree.size();
         last = last.next();
     }
 
@@ -139,11 +147,13 @@ final class Ledger {
             pages.set(0, pages.getFirst().from(left % PAGE));
         }
         truncated = through;
+        bytes = addUp(through);
     }
 
     /** Removes all decrees. The next one belongs to the slot after {@code through}. */
     void reset(Slot through) {
         pages.clear();
+        bytes = 0;
         base = through.number();
         truncated = through;
         last = through;
