@@ -13,6 +13,7 @@ import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,29 @@ class ElectionTableTest {
     private static final StateChange CHANGED = new StateChange.LeadershipChanged(REPORTS);
 
     private final Play play = new Play();
+
+    /** A state that is read from a snapshot has no view yet. */
+    @Test
+    void theViewOfALargeElectionIsSharedUntilItChanges() {
+        var session = play.open("p");
+        for (int candidate = 0; candidate < 100; candidate++) {
+            play.enter("c" + candidate, session, 0);
+        }
+        List<Runnable> changes = List.of(
+                () -> play.enter("new", session, 0),
+                () -> play.enter("c7", session, 5),
+                () -> play.transfer("c9"),
+                () -> play.withdraw("c3"),
+                () -> play.withdraw("c9"));
+
+        for (var change : changes) {
+            var before = play.election();
+            assertThat(play.election()).isSameAs(before);
+            change.run();
+            var copy = CoordinationState.read(ByteBuffer.wrap(play.coordination.write()));
+            assertThat(play.election()).isNotEqualTo(before).isEqualTo(copy.election(REPORTS));
+        }
+    }
 
     @Nested
     class Entering {

@@ -29,7 +29,7 @@ final class Likeness {
     /** How a thing is kept, not what it is: {@link #shown} compares what it is. */
     static final Set<String> REPRESENTATION = Set.of(
             "StateMeter.steps", "TopicTable.mayTrim", "ProcessTable.recent", "SessionEntry.hasEnded",
-            "LockQueue.counts", "LockQueue.nextTicket", "Placed.ticket",
+            "LockQueue.counts", "LockQueue.nextTicket", "Placed.ticket", "ElectionEntry.view",
             "ReleasedHoldIds.inOrder", "ReleasedHoldIds.oldest", "ReleasedHoldIds.table");
 
     /** For looking up only: nothing walks along them, so their order decides nothing. */
