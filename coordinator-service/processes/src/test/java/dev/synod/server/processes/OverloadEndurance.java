@@ -42,9 +42,11 @@ class OverloadEndurance {
                 best = Math.max(best, outcome.goodput());
             }
             int president = cluster.president();
+            long memoryBefore = memory(cluster);
             var kept = new Keepers(ports);
             var overload = EventLoad.run(target, CONNECTIONS, 3 * best, LASTS);
             System.out.printf("%.0f events/s offered: %s%n", 3 * best, overload);
+            long memoryBetween = memory(cluster);
             var idle = new ArrayList<Socket>();
             EventLoad.Outcome crowded;
             try {
@@ -60,17 +62,26 @@ class OverloadEndurance {
                     socket.close();
                 }
             }
+            long memoryAfter = memory(cluster);
+            System.out.printf("MiB of the largest node: %d before, %d between, %d after%n",
+                    memoryBefore >> 20, memoryBetween >> 20, memoryAfter >> 20);
             var lost = kept.end();
             int after = cluster.president();
             System.out.printf("president before %d, after %d; sessions lost: %s%n", president, after, lost);
             assertThat(lost).isEmpty();
             assertThat(after).isEqualTo(president);
+            assertThat(memoryAfter).isLessThan(memoryBefore * 5 / 4);
             for (var outcome : List.of(overload, crowded)) {
                 assertThat(outcome.goodput()).isGreaterThan(0.8 * best);
                 assertThat(outcome.refused().within(0.5)).isLessThan(50);
                 assertThat(outcome.refused().within(0.99)).isLessThan(250);
             }
         }
+    }
+
+    /** The resident bytes of the largest node. */
+    private static long memory(ClusterOfProcesses cluster) {
+        return IntStream.rangeClosed(1, 3).mapToLong(id -> cluster.node(id).residentBytes()).max().orElseThrow();
     }
 
     /** Sessions that are kept alive as a client does it: every third of their time to live. */
