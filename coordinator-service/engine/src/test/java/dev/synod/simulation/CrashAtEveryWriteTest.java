@@ -61,7 +61,10 @@ class CrashAtEveryWriteTest {
     }
 
     private static Report run(int node, Aim aim, UnaryOperator<Plan> changed) {
-        Plan plan = changed.apply(Plan.of(1 + aim.count() % 3, Optional.of(3)));
+        Plan drawn = changed.apply(Plan.of(1 + aim.count() % 3, Optional.of(3)));
+        // An operator could replace the node before it starts again, and then nothing would read what the crash left.
+        var company = drawn.company();
+        Plan plan = drawn.with(new Plan.Company(Plan.Changes.NONE, company.changesEvery(), company.observers()));
         Simulation.Manner manner =
                 Simulation.Manner.of(STEPS).troubledBy((world, same) -> new OneCrash(world, node, aim));
         return new Simulation(plan, manner).run();
