@@ -123,6 +123,7 @@ final class ClusterMaintenance {
         heedDifference();
         snapshots.heartbeatDue(now, node -> known(node, now));
         snapshotRequests.serve();
+        reportSlowDisk(now);
         if (consensus.isPresiding()) {
             preside(now);
         } else {
@@ -149,6 +150,21 @@ final class ClusterMaintenance {
                     digests.difference(),
                     settings.limits().capacity());
             consensus.presidency().ifPresent(presidency -> ports.transport().send(presidency.node(), report));
+        }
+    }
+
+    /** Tells all voters, since each may preside next, and must then wait longer from the first heartbeat on. */
+    private void reportSlowDisk(long now) {
+        if (consensus.patience().forDisk(now) > consensus.patience().usual() && consensus.isVoter()) {
+            var report = new PeerMessage.Report(
+                    consensus.speed().typicalSync(),
+                    observers.levels(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    settings.limits().capacity());
+            consensus.configuration().voters().nodes().stream()
+                    .filter(voter -> !voter.equals(settings.self()))
+                    .forEach(voter -> ports.transport().send(voter, report));
         }
     }
 
@@ -257,6 +273,10 @@ final class ClusterMaintenance {
         membership.changeSettled(); // the next heartbeat updates the connections
     }
 
+    void opened(long now) {
+        slowness.opened(now);
+    }
+
     void steppedDown() {
         membership.changeSettled();
     }
@@ -282,7 +302,7 @@ final class ClusterMaintenance {
 
     void onReport(NodeId from, PeerMessage.Report report, long now) {
         reports.onReport(from, report, now);
-        consensus.patience().syncsTake(report.syncNanos(), now);
+        consensus.patience().otherSyncsTake(report.syncNanos(), now);
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since
         }

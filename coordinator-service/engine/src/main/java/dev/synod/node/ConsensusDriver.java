@@ -147,7 +147,7 @@ final class ConsensusDriver {
             sent.accept(paxos.beat());
         }
         perform(effects);
-        if (presiding && now - confirmedAt > patience.current(now)) {
+        if (presiding && now - confirmedAt > patience.forQuorum(now)) {
             perform(paxos.onQuorumSilent());
         }
     }
@@ -237,7 +237,7 @@ final class ConsensusDriver {
 
     void checkPatience() {
         if (!presiding && !diskFull && right.mayPreside() && patienceEnds - now <= 0) {
-            patienceEnds = patience.after(now + patience.forDisks(now) - patience.usual() / 2);
+            patienceEnds = patience.after(now + patience.forDisk(now) - patience.usual() / 2);
             perform(paxos.onPatienceOver());
         }
     }
@@ -321,7 +321,7 @@ final class ConsensusDriver {
         triedAt = begun;
         boolean done = ports.journal().sync();
         speed.synced(now, ports.clock().nanos() - begun);
-        patience.syncsTake(speed.sustainedSync(), now);
+        patience.ownSyncsTake(speed.sustainedSync(), now);
         unsynced = !done;
         if (done) {
             ports.trace().durable();

@@ -87,7 +87,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     void beginTurn() {
         long last = now;
         now = ports.clock().nanos();
-        long pause = now - last - consensus.patience().forDisks(now);
+        long pause = now - last - consensus.patience().forDisk(now);
         if (pause > 0) {
             // No session could be renewed meanwhile. One patience counts, or nothing would end if every turn is slow.
             expirations.excludePause(pause);
@@ -338,6 +338,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         if (consensus.isPresiding() && isOpen()) {
             proposals = Optional.of(new ForwardedCommands(ballot, settings.limits()));
             expirations.start(now);
+            maintenance.opened(now);
             transfer.failed();
         } else {
             transfer.succeeded();

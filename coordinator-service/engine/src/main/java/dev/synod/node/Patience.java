@@ -27,16 +27,15 @@ final class Patience {
     private final RandomSource random;
     private final long usual;
     private final long largeBytes;
+    private final SlowSyncs own = new SlowSyncs();
+    private final SlowSyncs others = new SlowSyncs();
     private long largeUntil;
-    private long slowSync;
-    private long slowUntil;
 
     Patience(NodeSettings settings, RandomSource random, long now) {
         this.random = random;
         usual = settings.patience().toNanos();
         largeBytes = settings.limits().messages().message() / 2;
         largeUntil = now;
-        slowUntil = now;
     }
 
     /** The setting, in nanoseconds. */
@@ -55,26 +54,52 @@ final class Patience {
         }
     }
 
-    /** Notes how many nanoseconds the syncs of this node or of another voter usually take now. */
-    void syncsTake(long nanos, long now) {
-        if (nanos >= slowSync || slowUntil - now <= 0) {
-            slowSync = Math.min(nanos, MOST_TIMES_WITH_SLOW_DISKS * usual / SYNCS_TO_WAIT);
-            slowUntil = now + TIMES_REMEMBERED * usual;
-        }
+    /** Notes how many nanoseconds the syncs of this node take now. */
+    void ownSyncsTake(long nanos, long now) {
+        own.note(nanos, now);
     }
 
-    /** The setting, or more if disks are slow. */
-    long forDisks(long now) {
-        return slowUntil - now > 0 ? Math.max(usual, SYNCS_TO_WAIT * slowSync) : usual;
+    /** The same for another voter. */
+    void otherSyncsTake(long nanos, long now) {
+        others.note(nanos, now);
     }
 
-    /** How long the others may be silent now, in nanoseconds. */
+    /** The setting, or more if this node's disk is slow. */
+    long forDisk(long now) {
+        return own.patience(now);
+    }
+
+    /** How long a president waits for its quorum, in nanoseconds. */
+    long forQuorum(long now) {
+        return Math.max(current(now), others.patience(now));
+    }
+
+    /** How long the president may be silent now, in nanoseconds. */
     long current(long now) {
-        return Math.max(forDisks(now), largeUntil - now > 0 ? TIMES_WITH_LARGE_DECREES * usual : usual);
+        return Math.max(forDisk(now), largeUntil - now > 0 ? TIMES_WITH_LARGE_DECREES * usual : usual);
     }
 
     /** Returns a random time soon after {@code earliest}, so that nodes do not try to preside together. */
     long after(long earliest) {
         return earliest + random.below(usual);
+    }
+
+    /** The longest time that syncs have taken lately. */
+    private final class SlowSyncs {
+
+        private long longest;
+        private long until;
+
+        void note(long nanos, long now) {
+            long capped = Math.min(nanos, MOST_TIMES_WITH_SLOW_DISKS * usual / SYNCS_TO_WAIT);
+            if (capped >= longest || until - now <= 0) {
+                longest = capped;
+                until = now + TIMES_REMEMBERED * usual;
+            }
+        }
+
+        long patience(long now) {
+            return until - now > 0 ? Math.max(usual, SYNCS_TO_WAIT * longest) : usual;
+        }
     }
 }

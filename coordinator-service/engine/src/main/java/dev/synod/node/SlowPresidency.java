@@ -1,6 +1,7 @@
 package dev.synod.node;
 
 import dev.synod.paxos.NodeId;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +21,9 @@ final class SlowPresidency {
 
     private static final int HEARTBEATS_AT_MOST = 12_000;
 
+    /** No session ends in the first second of a presidency. So hand-overs in a row must not come that soon. */
+    private static final long SHORTEST_PRESIDENCY = Duration.ofSeconds(2).toNanos();
+
     private final long heartbeat;
     private final int inFlight;
     private final VoterReports reports;
@@ -30,6 +34,12 @@ final class SlowPresidency {
         this.reports = reports;
         heartbeat = settings.heartbeat().toNanos();
         inFlight = settings.limits().inFlight();
+    }
+
+    /** Notes that this node has begun to measure the times to live. */
+    void opened(long now) {
+        long earliest = now + SHORTEST_PRESIDENCY;
+        notBefore = notBefore.filter(at -> at - earliest > 0).or(() -> Optional.of(earliest));
     }
 
     /** Returns the node that should preside instead of this slow one; empty if there is none, or not yet. */

@@ -91,6 +91,27 @@ class SlowDisksTest {
         assertThat(table.president().status().ballot()).isEqualTo(successor.ballot());
     }
 
+    /** Else slow presidents in a row could keep a dead session open, as seed 969 of the simulation found. */
+    @Test
+    void keepThePresidencyUntilOverdueSessionsCanEnd() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        var slow = table.others(table.president()).getFirst();
+        table.slowDown(slow.status().self(), Duration.ofMillis(250));
+        write(table, 3);
+        var transfer = new AdminRequest.Transfer(Optional.of(slow.status().self()));
+        var unused = table.president().administer(transfer, WITHIN);
+
+        int tenthsInOffice = 0;
+        for (int tenths = 0; tenths < 100; tenths++) {
+            write(table, 0);
+            table.advance(Duration.ofMillis(100));
+            tenthsInOffice += slow.status().role() == NodeStatus.Role.PRESIDING ? 1 : 0;
+        }
+
+        assertThat(tenthsInOffice).isBetween(20, 50);
+    }
+
     /** Returns how long after its opening the session was there. */
     private static Duration end(Table table, int sync) {
         table.advance(Duration.ofSeconds(2));
