@@ -113,8 +113,8 @@ final class PeerServer {
     }
 
     /**
-     * Checks a caller's certificate regularly, since members change and certificates expire. The caller loses its rights
-     * only after the second failure, so that a president that was removed can still hand over.
+     * Checks a caller's certificate regularly, since members change and certificates expire. The caller loses its
+     * rights only after the second failure, so that a president that was removed can still hand over.
      */
     private void watch(IncomingStream stream, Wire.Greeting greeting, boolean doubtful) {
         transport.after(JUDGED_EVERY, () -> {

@@ -116,7 +116,8 @@ class StreamsTest {
         var request = contexts.of(new MockHttpServletRequest());
         var stream = new ElectionStream(
                 elections, mapper, name, Optional.empty(), request, new UnreadAnswers(1 << 20), () -> false);
-        return new StreamReplies(places, Duration.ofMillis(20)).open(stream, elections.overloaded().map(ElectionStream.News::new));
+        return new StreamReplies(places, Duration.ofMillis(20))
+                .open(stream, elections.overloaded().map(ElectionStream.News::new));
     }
 
     @Test
