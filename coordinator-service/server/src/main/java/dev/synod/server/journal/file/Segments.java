@@ -35,7 +35,7 @@ public final class Segments implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Segments.class);
 
-    private static final int ZEROS = 1 << 20;
+    private static final int ZEROS = 16 << 10;
 
     private final JournalFiles home;
     private final JournalOptions options;
