@@ -143,25 +143,20 @@ final class ClusterMaintenance {
 
     private void report() {
         if (heartbeats % HEARTBEATS_TO_REPORT == 0 && consensus.isVoter()) {
-            var report = new PeerMessage.Report(
-                    consensus.speed().typicalSync(),
-                    observers.levels(),
-                    digests.last(),
-                    digests.difference(),
-                    settings.limits().capacity());
+            var report = report(digests.last(), digests.difference());
             consensus.presidency().ifPresent(presidency -> ports.transport().send(presidency.node(), report));
         }
+    }
+
+    private PeerMessage.Report report(Optional<StateDigest> last, Optional<StateDigest> difference) {
+        return new PeerMessage.Report(
+                consensus.speed().typicalSync(), observers.levels(), last, difference, settings.limits().capacity());
     }
 
     /** Tells all voters, since each may preside next, and must then wait longer from the first heartbeat on. */
     private void reportSlowDisk(long now) {
         if (consensus.patience().forDisk(now) > consensus.patience().usual() && consensus.isVoter()) {
-            var report = new PeerMessage.Report(
-                    consensus.speed().typicalSync(),
-                    observers.levels(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    settings.limits().capacity());
+            var report = report(Optional.empty(), Optional.empty());
             consensus.configuration().voters().nodes().stream()
                     .filter(voter -> !voter.equals(settings.self()))
                     .forEach(voter -> ports.transport().send(voter, report));
@@ -212,7 +207,12 @@ final class ClusterMaintenance {
         return new Answer.Done<>(decision, new Position(consensus.delivery().last().number()));
     }
 
-    /** Call this at the end of a turn, when all records are durable and all messages are sent. */
+    /** Whether {@link #endTurn} may compact the journal. */
+    boolean willCompact() {
+        return snapshots.willCompact();
+    }
+
+    /** Call this at the end of a turn. If it {@link #willCompact}, all records must be durable. */
     void endTurn() {
         observers.endTurn();
         if (!lastPresidency.equals(consensus.presidency())) {

@@ -16,11 +16,9 @@ import dev.synod.paxos.Effect.SendEarly;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.Message.OfDisks;
 import dev.synod.paxos.NodeId;
-import dev.synod.paxos.PaxosInvariant;
 import dev.synod.paxos.PaxosNode;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +26,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Connects {@link PaxosNode} with the journal, the transport and the clock. Passes inputs and time to it, and carries
- * out its effects in the safe order. {@link #persistThenSpeak} ensures invariant PERSIST_FIRST.
+ * out its effects in the safe order. {@link JournalWriter} ensures invariant PERSIST_FIRST.
  */
 final class ConsensusDriver {
 
@@ -66,11 +64,8 @@ final class ConsensusDriver {
     private final NodeCounters counters;
     private final DiskSpeed speed;
     private final VotingRight right;
-    private final List<Send> unsentMessages = new ArrayList<>();
+    private final JournalWriter writer;
     private final DecreeDelivery delivery;
-    private boolean unsynced;
-    private boolean diskFull;
-    private long triedAt;
     private boolean settled;
     private boolean presiding;
     private long now;
@@ -80,7 +75,8 @@ final class ConsensusDriver {
     private Ballot started = Ballot.ZERO;
     private Optional<Ballot> presided = Optional.empty();
 
-    ConsensusDriver(NodeSettings settings, NodePorts ports, Listener listener, NodeCounters counters) {
+    /** @param wake causes another turn; any thread may call it */
+    ConsensusDriver(NodeSettings settings, NodePorts ports, Listener listener, NodeCounters counters, Runnable wake) {
         this.ports = ports;
         this.listener = listener;
         this.counters = counters;
@@ -93,6 +89,7 @@ final class ConsensusDriver {
         now = ports.clock().nanos();
         patience = new Patience(settings, ports.random(), now);
         speed = new DiskSpeed(patience.usual(), counters, now);
+        writer = new JournalWriter(ports, speed, heartbeat, this::synced, wake);
         // A single node need not wait. With peers, there may already be a president.
         patienceEnds = settings.members().size() == 1 ? now : patience.after(now + heartbeat);
     }
@@ -106,7 +103,7 @@ final class ConsensusDriver {
         ports.journal().replay(right::restore);
         perform(right.begin(initial));
         perform(paxos.finishRestore());
-        persistThenSpeak();
+        persistThenSpeak(true);
         counters.ballots().set(0); // restored ballots were opened before this start
     }
 
@@ -114,7 +111,7 @@ final class ConsensusDriver {
 
     void received(NodeId from, Message message) {
         boolean mayFollow = !(message instanceof Message.TakeOver) || right.mayPreside();
-        if (!mayFollow || (diskFull && message instanceof OfDisks)) {
+        if (!mayFollow || (isDiskFull() && message instanceof OfDisks)) {
             return; // the node could not keep what it answers
         }
         perform(message instanceof OfDisks about ? right.received(from, about) : paxos.received(from, message));
@@ -207,11 +204,7 @@ final class ConsensusDriver {
     }
 
     private boolean compactTo(Slot through) {
-        boolean isCompacted = ports.journal().sync() && ports.journal().compactTo(through, paxos.recordsAbove(through));
-        if (isCompacted) {
-            ports.trace().durable();
-        }
-        return isCompacted;
+        return writer.compactTo(through, paxos.recordsAbove(through));
     }
 
     /**
@@ -236,7 +229,7 @@ final class ConsensusDriver {
     }
 
     void checkPatience() {
-        if (!presiding && !diskFull && right.mayPreside() && patienceEnds - now <= 0) {
+        if (!presiding && !isDiskFull() && right.mayPreside() && patienceEnds - now <= 0) {
             patienceEnds = patience.after(now + patience.forDisk(now) - patience.usual() / 2);
             perform(paxos.onPatienceOver());
         }
@@ -254,11 +247,10 @@ final class ConsensusDriver {
             switch (effect) {
                 case SendEarly early -> ports.transport().send(early.to(), new Consensus(early.message()));
                 case Persist written -> {
-                    ports.journal().append(written);
+                    writer.append(written);
                     patience.appended(written, now);
-                    unsynced |= written.binding();
                 }
-                case Send send -> unsentMessages.add(send);
+                case Send send -> writer.hold(send);
                 case Deliver deliver -> delivery.add(deliver);
                 case OutOfReach reader -> listener.outOfReach(reader.peer());
                 case BallotConfirmed confirmed -> {
@@ -293,51 +285,35 @@ final class ConsensusDriver {
 
     /**
      * Makes all new records durable with one sync, and only then sends the messages (invariant PERSIST_FIRST). Handles
-     * messages to itself at once, and repeats all this until nothing is left.
+     * messages to itself at once, and repeats all this until nothing is left but a sync in the journal's thread.
+     *
+     * @param wait whether to wait for such a sync too
      */
-    void persistThenSpeak() {
-        while (unsynced || !unsentMessages.isEmpty() || delivery.isDue()) {
-            if (unsynced) {
-                if (!sync()) {
-                    unsentMessages.clear(); // as if they were lost: a disk can stay full for days
-                    delivery.deliver(); // what is chosen is so whether this node stores it or not
-                    return; // the next turn tries again
-                }
-            } else if (!unsentMessages.isEmpty()) {
-                ports.journal().checkOwnership(); // another process may have taken over
+    void persistThenSpeak(boolean wait) {
+        while (writer.isDue(wait) || delivery.isDue()) {
+            boolean hadRoom = !writer.isDiskFull();
+            boolean hasRoom = writer.persist(wait);
+            if (hasRoom != hadRoom) {
+                perform(paxos.onQuorumSilent()); // a president that cannot vote must step down
+                right.setRoom(hasRoom);
             }
-            sendMessages();
+            if (!hasRoom) {
+                writer.dropMessages(); // as if they were lost: a disk can stay full for days
+                delivery.deliver(); // what is chosen is so whether this node stores it or not
+                return; // the next turn tries again
+            }
+            send(writer.takeSendable());
             delivery.deliver();
             noticeRole();
         }
     }
 
-    private boolean sync() {
-        ports.transport().flush();
-        long begun = ports.clock().nanos();
-        if (diskFull && begun - triedAt < heartbeat) {
-            return false; // try only once per heartbeat interval
-        }
-        triedAt = begun;
-        boolean done = ports.journal().sync();
-        speed.synced(now, ports.clock().nanos() - begun);
+    private void synced(long nanos) {
+        speed.synced(now, nanos);
         patience.ownSyncsTake(speed.sustainedSync(), now);
-        unsynced = !done;
-        if (done) {
-            ports.trace().durable();
-        }
-        if (diskFull == done) {
-            diskFull = !done;
-            perform(paxos.onQuorumSilent()); // a president that cannot vote must step down
-            right.setRoom(done);
-        }
-        return done;
     }
 
-    private void sendMessages() {
-        PaxosInvariant.PERSIST_FIRST.check(!unsynced, () -> "about to send " + unsentMessages);
-        var messages = List.copyOf(unsentMessages);
-        unsentMessages.clear();
+    private void send(List<Send> messages) {
         for (var send : messages) {
             if (!send.to().equals(self)) {
                 ports.transport().send(send.to(), new Consensus(send.message()));
@@ -358,8 +334,8 @@ final class ConsensusDriver {
             settled = !settled;
             right.check();
             // Make it durable that a new configuration governs: the removed members may be stopped soon.
-            unsynced = true;
-            persistThenSpeak();
+            writer.bindAll();
+            persistThenSpeak(true);
         }
     }
 
@@ -384,7 +360,7 @@ final class ConsensusDriver {
 
     /** In how many slots this node may propose clients' decrees now; 0 if it does not preside. */
     int freeSlots() {
-        return diskFull ? 0 : paxos.freeSlots();
+        return isDiskFull() ? 0 : paxos.freeSlots();
     }
 
     boolean hasRoom() {
@@ -396,7 +372,7 @@ final class ConsensusDriver {
     }
 
     boolean isDiskFull() {
-        return diskFull;
+        return writer.isDiskFull();
     }
 
     DiskSpeed speed() {

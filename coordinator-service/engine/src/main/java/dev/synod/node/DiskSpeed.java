@@ -15,10 +15,14 @@ final class DiskSpeed {
     /** About how many syncs {@link #typicalSync} depends on. */
     private static final int SYNCS_TO_REMEMBER = 8;
 
+    /** In nanoseconds. A shorter sync is not worth two changes of thread. */
+    private static final long SHORT_SYNC = 750_000;
+
     private final long patience;
     private final NodeCounters counters;
     private final LoopTimings longest;
     private int slowInARow;
+    private int longInARow;
     private long typical;
     private long last;
     private long sustained;
@@ -35,12 +39,21 @@ final class DiskSpeed {
         typical += (took - typical) / SYNCS_TO_REMEMBER;
         sustained = Math.min(last, took);
         last = took;
+        longInARow = took > SHORT_SYNC ? Math.min(SYNCS_TO_REMEMBER, longInARow + 1) : 0;
         slowInARow = took > patience / SLOW_DIVISOR ? slowInARow + 1 : 0;
     }
 
     void endTurn(long now) {
         longest.record(now, 0);
         counters.longestSync().set(longest.longestNanos());
+    }
+
+    /**
+     * Whether the loop gains if another thread syncs. Not if some syncs are short: then the others only waited for a
+     * processor. And not if the loop would wait for the sync anyway, which it does after {@code limit} nanoseconds.
+     */
+    boolean isWorthAThread(long limit) {
+        return longInARow == SYNCS_TO_REMEMBER && sustained < limit;
     }
 
     /** Whether the disk is so slow that another node should preside. */

@@ -5,6 +5,7 @@ import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -55,6 +56,14 @@ public interface Journal extends AutoCloseable {
      * later call tries again.
      */
     boolean sync();
+
+    /**
+     * A thread in which the node may call {@link #sync}; empty if there is none. During such a sync, the node neither
+     * appends nor compacts, but it may call the other methods. {@link #close} then waits for the sync.
+     */
+    default Optional<Executor> syncThread() {
+        return Optional.empty();
+    }
 
     /**
      * Throws if another process has taken this journal over. The node calls this before it sends answers that need no

@@ -70,7 +70,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         nextHeartbeat = now;
         timings = new LoopTimings(now);
         commands = new PendingCommands(settings, ports.transport(), timeouts, counters, life);
-        consensus = new ConsensusDriver(settings, ports, this, counters);
+        consensus = new ConsensusDriver(settings, ports, this, counters, () -> later.accept(() -> {}));
         reads = new PendingReads(ports.transport(), life, consensus.votingRight()::confirmation);
         transfer = new PresidencyTransfer(consensus, expirations);
         state = new AppliedState(consensus.delivery()::last);
@@ -108,7 +108,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         consensus.checkPatience();
         do {
             forwardOrPropose();
-            consensus.persistThenSpeak();
+            consensus.persistThenSpeak(maintenance.willCompact());
             answerConfirmed();
         } while (canPropose() && ports.clock().nanos() - now < heartbeat); // even with a slow disk, timers must run
         consensus.endTurn();

@@ -272,9 +272,12 @@ final class SnapshotService {
         });
     }
 
+    boolean willCompact() {
+        return kept.isPresent();
+    }
+
     /**
-     * Compacts the journal to a stored snapshot. Call this at the end of a turn, when all records are durable and all
-     * messages are sent.
+     * Compacts the journal to a stored snapshot. Call this at the end of a turn, when no sync is running.
      *
      * @return the snapshot of a peer that replaces this node's state; empty if there is none
      */

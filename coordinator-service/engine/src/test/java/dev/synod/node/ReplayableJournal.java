@@ -6,6 +6,7 @@ import dev.synod.paxos.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -20,6 +21,7 @@ public final class ReplayableJournal implements Journal {
     private final List<Persist> written = new ArrayList<>();
     private int unsynced;
     private boolean isFull;
+    private Optional<Executor> thread = Optional.empty();
     private boolean takesSnapshots = true;
     private UnaryOperator<Snapshot> distortion = UnaryOperator.identity();
     private Optional<Snapshot> kept = Optional.empty();
@@ -61,6 +63,16 @@ public final class ReplayableJournal implements Journal {
     /** The disk has room for records, and none for a snapshot. */
     void refuseSnapshots() {
         takesSnapshots = false;
+    }
+
+    /** From now on it has this thread for syncs. */
+    void syncIn(Executor syncs) {
+        thread = Optional.of(syncs);
+    }
+
+    @Override
+    public Optional<Executor> syncThread() {
+        return thread;
     }
 
     @Override

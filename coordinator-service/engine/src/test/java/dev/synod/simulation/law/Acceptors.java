@@ -1,5 +1,6 @@
 package dev.synod.simulation.law;
 
+import dev.synod.node.NodeStatus;
 import dev.synod.node.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect.Persist;
@@ -33,6 +34,7 @@ final class Acceptors implements Watch {
         Acceptor acceptor = of(node);
         acceptor.life = life;
         acceptor.written = acceptor.durable.promised();
+        acceptor.beforeTurn = acceptor.written;
     }
 
     @Override
@@ -41,7 +43,7 @@ final class Acceptors implements Watch {
     }
 
     @Override
-    public void turnBegins(NodeId node) {
+    public void turned(NodeId node, NodeStatus status) {
         of(node).beforeTurn = durable(node).promised();
     }
 
@@ -96,7 +98,10 @@ final class Acceptors implements Watch {
         return of(node).durable;
     }
 
-    /** What {@code node} had durably promised when its present turn began. */
+    /**
+     * What {@code node} had durably promised at the end of its last turn. Messages that waited for a sync since then
+     * may be older than the other records of that sync.
+     */
     Ballot promisedBeforeTurn(NodeId node) {
         return of(node).beforeTurn;
     }

@@ -83,11 +83,6 @@ public final class Lawbook implements Watch {
     }
 
     @Override
-    public void turnBegins(NodeId node) {
-        tell(watch -> watch.turnBegins(node));
-    }
-
-    @Override
     public void appended(NodeId node, Persist record) {
         if (!disks.isVoid(node, record)) {
             tell(watch -> watch.appended(node, record));

@@ -162,7 +162,7 @@ final class PromiseChecker implements Watch {
                 () -> "node " + node + " has durably promised " + durable + " and sends " + message);
     }
 
-    /** What it promised later in the same turn is no matter: the message was decided on before. */
+    /** What it promised later in the same sync is no matter: the message was decided on before. */
     private void hadNotPromisedAbove(NodeId node, Ballot ballot, Message message) {
         Ballot before = acceptors.promisedBeforeTurn(node);
         Law.P1A.check(

@@ -7,6 +7,7 @@ import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Passes everything on to an honest journal; a liar changes what it likes. */
@@ -46,6 +47,11 @@ class JournalAround implements Journal {
     @Override
     public Optional<Snapshot> snapshot() {
         return honest.snapshot();
+    }
+
+    @Override
+    public Optional<Executor> syncThread() {
+        return honest.syncThread();
     }
 
     @Override

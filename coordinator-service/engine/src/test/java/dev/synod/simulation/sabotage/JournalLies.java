@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -65,6 +66,40 @@ final class JournalLies {
         @Override
         public boolean sync() {
             return chance.happens(0.02) || super.sync();
+        }
+    }
+
+    /** A sync that the journal's thread has only begun counts as done. */
+    static Wiring speaksDuringASync(long seed) {
+        return new Wiring() {
+            @Override
+            public NodePorts ports(Machine machine, NodePorts honest) {
+                return with(new Hasty(honest.journal()), honest);
+            }
+        };
+    }
+
+    private static final class Hasty extends JournalAround {
+
+        private boolean isInThread;
+
+        Hasty(Journal honest) {
+            super(honest);
+        }
+
+        @Override
+        public Optional<Executor> syncThread() {
+            return super.syncThread().map(thread -> sync -> {
+                thread.execute(super::sync);
+                isInThread = true;
+                sync.run();
+                isInThread = false;
+            });
+        }
+
+        @Override
+        public boolean sync() {
+            return isInThread || super.sync();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.LongFunction;
 @SuppressWarnings("ImmutableEnumChecker") // method references and laws do not change, though no annotation says so
 public enum Saboteur {
     ANSWERS_BEFORE_PERSISTING(JournalLies::answersBeforePersisting, Law.PERSIST_FIRST),
+    SPEAKS_DURING_A_SYNC(JournalLies::speaksDuringASync, Law.PERSIST_FIRST),
     IGNORES_THE_HIGHEST_VOTE(MessageLies::ignoresVotes, Law.P2C),
     ACCEPTS_BELOW_ITS_PROMISE(JournalLies::acceptsBelowItsPromise, Law.P1A),
     REOPENS_ITS_BALLOT(JournalLies::reopensItsBallot, Law.B1),

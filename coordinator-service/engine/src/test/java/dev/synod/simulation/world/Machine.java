@@ -8,12 +8,10 @@ import dev.synod.node.NodeSettings;
 import dev.synod.node.NodeStatus;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.RandomSource;
-import dev.synod.node.Snapshot;
 import dev.synod.node.Transport;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.NodeId;
-import dev.synod.paxos.Slot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -93,13 +91,14 @@ public final class Machine implements Transport.Inbox {
         private final Node node;
         private final NodePorts ports;
         private final SimulatedJournal journal;
-        private final Aimed hazard = new Aimed();
+        private final Aimed hazard = new Aimed(this::outsideTurn);
         private final Transport.Inbox inbox;
         private final Coordinator door;
         private final List<Runnable> mourners = new ArrayList<>();
 
         Life() {
-            journal = new SimulatedJournal(memory, new Noted(), hazard);
+            journal = new SimulatedJournal(
+                    memory, JournalListener.telling(world::watch, id()), hazard, Optional.of(hazard.syncs));
             RandomSource ofThisMachine = dice::below;
             NodePorts honest = new NodePorts(journal, this, clock, ofThisMachine, this::doBeside);
             var claimed = settings.withLevel(world.wiring().level(settings.level()));
@@ -121,48 +120,38 @@ public final class Machine implements Transport.Inbox {
             world.network().call(id(), nodes.keySet());
         }
 
-        /** Some time later, unless this life has ended by then. */
+        /** Some time later; much later if the machine is busy. */
         private void doBeside(Runnable work) {
-            world.queue().in(chance.around(chance.pick(BESIDE, 20 * BESIDE)), () -> { // sometimes the machine is busy
-                if (life.equals(Optional.of(this))) {
-                    work.run();
-                    hazard.interrupted.ifPresentOrElse(crash -> die(crash.getMessage()), Machine.this::wake);
-                }
-            });
-        }
-    }
-
-    /** Tells the onlookers what the journal writes. */
-    private final class Noted implements JournalListener {
-
-        @Override
-        public void appended(Persist record) {
-            world.watch().appended(id(), record);
+            world.queue().in(chance.around(chance.pick(BESIDE, 20 * BESIDE)), () -> outsideTurn(work));
         }
 
-        @Override
-        public void durable(Persist record) {
-            world.watch().durable(id(), record);
-        }
-
-        @Override
-        public void compacted(Slot through, Optional<Snapshot> snapshot, List<Persist> records) {
-            world.watch().compacted(id(), through, snapshot, records);
+        private void outsideTurn(Runnable work) {
+            if (life.equals(Optional.of(this))) {
+                work.run();
+                hazard.interrupted.ifPresentOrElse(crash -> die(crash.getMessage()), Machine.this::wake);
+            }
         }
     }
 
     /** Passes on to the crash point that is armed now, and takes the time of a sync. */
     private final class Aimed implements Hazard {
 
+        private final SimulatedSyncThread syncs;
         private Optional<CrashPoint> point = Optional.empty();
         private Optional<Crash> interrupted = Optional.empty();
+
+        Aimed(Consumer<Runnable> outsideTurn) {
+            syncs = new SimulatedSyncThread(world, this::syncTime, clock::instant, outsideTurn);
+        }
 
         void turnBegins() {
             if (aim.isPresent()) {
                 point = Optional.of(new CrashPoint(aim.get(), world.marks()));
                 aim = Optional.empty();
             }
-            point.ifPresent(CrashPoint::turnBegins);
+            if (!syncs.hasWorked()) { // else the turns around that sync count as one
+                point.ifPresent(CrashPoint::turnBegins);
+            }
         }
 
         @Override
@@ -176,17 +165,21 @@ public final class Machine implements Transport.Inbox {
                 disk = Health.FAILED;
                 throw new UncheckedIOException(new IOException("the disk failed"));
             }
-            point.ifPresent(CrashPoint::beforeSync);
+            beside(CrashPoint::beforeSync);
         }
 
         @Override
         public void afterSync() {
             for (int force = world.wiring().forces(1); force > 0; force--) {
-                long half = syncLasts / 2;
-                boolean isSteady = world.scene().disks() == World.Disks.SLOW;
-                takes(isSteady ? chance.between(syncLasts, syncLasts * 11 / 10) : half + chance.around(half));
+                takes(syncs.endSync());
             }
-            point.ifPresent(CrashPoint::afterSync);
+            beside(CrashPoint::afterSync);
+        }
+
+        private long syncTime() {
+            long half = syncLasts / 2;
+            boolean isSteady = world.scene().disks() == World.Disks.SLOW;
+            return isSteady ? chance.between(syncLasts, syncLasts * 11 / 10) : half + chance.around(half);
         }
 
         @Override
@@ -205,6 +198,9 @@ public final class Machine implements Transport.Inbox {
         }
 
         private void takes(long nanos) {
+            if (nanos == 0) {
+                return; // perhaps no turn is running
+            }
             lateWaits += clock.lasting(settings.heartbeat().toNanos()) < lag ? 1 : 0;
             lag += nanos;
             stoodStill += nanos;
@@ -445,7 +441,6 @@ public final class Machine implements Transport.Inbox {
 
     private void turn(Life current) {
         world.counted();
-        world.watch().turnBegins(id());
         lag = 0;
         lateWaits = 0;
         clock.runAhead(0);

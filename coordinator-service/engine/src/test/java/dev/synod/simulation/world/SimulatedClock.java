@@ -40,6 +40,11 @@ public final class SimulatedClock implements NodeClock {
         ahead = nanos;
     }
 
+    /** The virtual time, also within a turn that takes time. */
+    long instant() {
+        return queue.now() + ahead;
+    }
+
     @Override
     public Instant wall() {
         return MIDNIGHT.plusNanos(nanos() + jumped);

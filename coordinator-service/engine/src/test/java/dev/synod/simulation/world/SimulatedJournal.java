@@ -8,6 +8,7 @@ import dev.synod.paxos.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** A journal on a {@link SimulatedDisk}, for one life of a node. A crash keeps any beginning of what was not synced. */
@@ -16,6 +17,7 @@ public final class SimulatedJournal implements Journal {
     private final SimulatedDisk disk;
     private final JournalListener listener;
     private final Hazard hazard;
+    private final Optional<Executor> thread;
     private final List<Persist> unsynced = new ArrayList<>();
     private State state = State.NEW;
 
@@ -27,13 +29,14 @@ public final class SimulatedJournal implements Journal {
 
     /** A journal that nobody watches and no hazard threatens. */
     public SimulatedJournal(SimulatedDisk disk) {
-        this(disk, JournalListener.NOBODY, Hazard.NONE);
+        this(disk, JournalListener.NOBODY, Hazard.NONE, Optional.empty());
     }
 
-    SimulatedJournal(SimulatedDisk disk, JournalListener listener, Hazard hazard) {
+    SimulatedJournal(SimulatedDisk disk, JournalListener listener, Hazard hazard, Optional<Executor> thread) {
         this.disk = disk;
         this.listener = listener;
         this.hazard = hazard;
+        this.thread = thread;
     }
 
     @Override
@@ -64,6 +67,11 @@ public final class SimulatedJournal implements Journal {
     @Override
     public Optional<Snapshot> snapshot() {
         return disk.snapshot();
+    }
+
+    @Override
+    public Optional<Executor> syncThread() {
+        return thread;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,7 +56,7 @@ class SimulatedJournalTest extends JournalContract {
                         told.add(record);
                     }
                 },
-                Hazard.NONE);
+                Hazard.NONE, Optional.empty());
         memoryOf(journal);
 
         promises(1, 3).forEach(journal::append);

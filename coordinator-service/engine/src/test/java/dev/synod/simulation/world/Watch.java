@@ -21,8 +21,6 @@ public interface Watch {
     /** A machine that is down has got a new, empty disk. */
     default void diskReplaced(NodeId node) {}
 
-    default void turnBegins(NodeId node) {}
-
     /** Written, not durable yet. */
     default void appended(NodeId node, Persist record) {}
 

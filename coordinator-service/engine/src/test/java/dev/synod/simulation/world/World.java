@@ -53,10 +53,13 @@ public final class World {
 
         private static final long LITTLE = 200_000;
 
+        /** So long that the journal's own thread syncs. */
+        private static final long OVER_A_NETWORK = 2_000_000;
+
         /** One machine's time, where there are so many. */
         long sync(Chance chance, int machines) {
             if (this == QUICK) {
-                return LITTLE;
+                return chance.pick(LITTLE, LITTLE, OVER_A_NETWORK);
             }
             return machines == 1
                     ? chance.pick(300_000_000L, 410_000_000L, 450_000_000L)

@@ -15,6 +15,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -28,6 +31,8 @@ import java.util.function.Consumer;
 public final class FileJournal implements Journal {
 
     private final DataDirectory directory;
+    private final ExecutorService syncThread =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("synod-journal-sync").factory());
     private State state = new State.Unread();
 
     private FileJournal(DataDirectory directory) {
@@ -121,6 +126,11 @@ public final class FileJournal implements Journal {
     }
 
     @Override
+    public Optional<Executor> syncThread() {
+        return Optional.of(syncThread);
+    }
+
+    @Override
     public DiskId disk() {
         return directory.disk();
     }
@@ -174,6 +184,7 @@ public final class FileJournal implements Journal {
     /** Releases the directory. Records that were appended and not synced may be lost. */
     @Override
     public void close() {
+        syncThread.close(); // waits for a running sync
         if (state instanceof State.Closed) {
             return;
         }

@@ -8,6 +8,7 @@ import dev.synod.paxos.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** A journal that was read to its end already, so that damage is found before the node is created. */
@@ -71,6 +72,11 @@ final class ReplayedJournal implements Journal {
     @Override
     public boolean sync() {
         return journal.sync();
+    }
+
+    @Override
+    public Optional<Executor> syncThread() {
+        return journal.syncThread();
     }
 
     @Override
