@@ -228,6 +228,17 @@ class LauncherTest {
     }
 
     @Test
+    void givesNoLaterJdkTheOptionThatOnlyAJdk25Has() throws IOException, InterruptedException {
+        var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
+        var application = Files.createDirectories(checkout.resolve("coordinator-service/server/target/application"));
+        Files.writeString(application.resolve("options"), "-jar \"" + application + "/synod-server-0.1.0.jar\"");
+
+        assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor");
+        Files.writeString(tools.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
+        assertThat(synod(jdk, "server").said()).contains("started ").doesNotContain("Tier2ProfileDelayFactor");
+    }
+
+    @Test
     void readsTheVersionOfAJdkFromItsFileAndDoesNotStartIt() throws IOException, InterruptedException {
         var run = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "status");
 
