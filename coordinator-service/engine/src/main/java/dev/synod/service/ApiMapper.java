@@ -150,7 +150,7 @@ public final class ApiMapper {
     }
 
     public static List<Hold> holds(List<HoldView> holds) {
-        return holds.stream().map(ApiMapper::hold).toList();
+        return new MappedList<>(holds, ApiMapper::hold);
     }
 
     public static Lock lock(LockView lock) {
@@ -158,7 +158,7 @@ public final class ApiMapper {
                 lock.name().text(),
                 lock.holders().stream().findFirst().map(holder -> mode(holder.mode())),
                 newestToken(lock).map(FencingToken::number),
-                new MappedList<>(lock.holders(), ApiMapper::hold),
+                holds(lock.holders()),
                 new MappedList<>(lock.waiting(), ApiMapper::waiting));
     }
 

@@ -113,8 +113,9 @@ final class PeerServer {
     }
 
     /**
-     * Checks a caller's certificate regularly, since members change and certificates expire. The caller loses its
-     * rights only after the second failure, so that a president that was removed can still hand over.
+     * Checks a caller's certificate regularly, since members change and certificates expire. A member loses its
+     * rights only after the second failure, so that a president that was removed can still hand over. Any other
+     * caller loses them at the first.
      */
     private void watch(IncomingStream stream, Wire.Greeting greeting, boolean doubtful) {
         transport.after(JUDGED_EVERY, () -> {
