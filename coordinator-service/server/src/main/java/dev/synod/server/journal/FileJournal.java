@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -184,7 +185,7 @@ public final class FileJournal implements Journal {
     /** Releases the directory. Records that were appended and not synced may be lost. */
     @Override
     public void close() {
-        syncThread.close(); // waits for a running sync
+        endSyncThread();
         if (state instanceof State.Closed) {
             return;
         }
@@ -193,6 +194,15 @@ public final class FileJournal implements Journal {
             directory.close();
         } catch (IOException failed) {
             throw new JournalFailedException("the journal cannot be closed: " + failed, failed);
+        }
+    }
+
+    /** Waits for a running sync. {@link ExecutorService#close} would pass an interrupt on to it. */
+    private void endSyncThread() {
+        if (!syncThread.isShutdown()) {
+            var last = CompletableFuture.runAsync(() -> {}, syncThread);
+            syncThread.shutdown();
+            last.join();
         }
     }
 

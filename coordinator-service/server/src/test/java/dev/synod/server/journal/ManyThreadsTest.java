@@ -66,7 +66,7 @@ class ManyThreadsTest {
         begun.await();
         Thread closing = Thread.ofPlatform().start(journal::close);
         try {
-            awaitBlocked(closing);
+            await(closing, Thread.State.BLOCKED);
             assertThatThrownBy(this::open).isInstanceOf(JournalRefusedException.class);
         } finally {
             mayGoOn.countDown();
@@ -77,6 +77,32 @@ class ManyThreadsTest {
         try (FileJournal next = open()) {
             assertThat(Desk.memoryOf(next)).isEmpty();
             assertThat(directory.resolve("snapshots")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void aSyncInTheJournalsThreadEndsBeforeTheJournalClosesAlsoIfTheClosingThreadIsInterrupted() throws Exception {
+        var mayGoOn = new CompletableFuture<Void>();
+        FileJournal journal = open();
+        Desk.memoryOf(journal);
+        journal.append(Desk.promise(1));
+        var thread = journal.syncThread().orElseThrow();
+        var result = CompletableFuture.supplyAsync(() -> {
+            mayGoOn.join();
+            return journal.sync();
+        }, thread);
+        Thread closing = Thread.ofPlatform().start(() -> {
+            Thread.currentThread().interrupt();
+            journal.close();
+        });
+
+        await(closing, Thread.State.WAITING);
+        mayGoOn.complete(null);
+        closing.join();
+
+        assertThat(result.join()).isTrue();
+        try (FileJournal next = open()) {
+            assertThat(Desk.memoryOf(next)).containsExactly(Desk.promise(1));
         }
     }
 
@@ -92,9 +118,9 @@ class ManyThreadsTest {
                 });
     }
 
-    private static void awaitBlocked(Thread thread) {
+    private static void await(Thread thread, Thread.State state) {
         long until = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (thread.getState() != Thread.State.BLOCKED) {
+        while (thread.getState() != state) {
             assertThat(System.nanoTime()).isLessThan(until);
             LockSupport.parkNanos(100_000);
         }
