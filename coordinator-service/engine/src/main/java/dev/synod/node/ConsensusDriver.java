@@ -67,6 +67,7 @@ final class ConsensusDriver {
     private final JournalWriter writer;
     private final DecreeDelivery delivery;
     private boolean settled;
+    private Configuration governing;
     private boolean presiding;
     private long now;
     private long confirmedAt;
@@ -90,6 +91,7 @@ final class ConsensusDriver {
         patience = new Patience(settings, ports.random(), now);
         speed = new DiskSpeed(patience.usual(), counters, now);
         writer = new JournalWriter(ports, speed, heartbeat, this::synced, wake);
+        governing = Configuration.founding(settings.members());
         // A single node need not wait. With peers, there may already be a president.
         patienceEnds = settings.members().size() == 1 ? now : patience.after(now + heartbeat);
     }
@@ -290,9 +292,10 @@ final class ConsensusDriver {
      * @param wait whether to wait for such a sync too
      */
     void persistThenSpeak(boolean wait) {
-        while (writer.isDue(wait) || delivery.isDue()) {
+        boolean waits = noticeConfiguration() || wait;
+        while (writer.isDue(waits) || delivery.isDue()) {
             boolean hadRoom = !writer.isDiskFull();
-            boolean hasRoom = writer.persist(wait);
+            boolean hasRoom = writer.persist(waits);
             if (hasRoom != hadRoom) {
                 perform(paxos.onQuorumSilent()); // a president that cannot vote must step down
                 right.setRoom(hasRoom);
@@ -330,13 +333,25 @@ final class ConsensusDriver {
     void endTurn() {
         perform(paxos.endTurn());
         count();
-        if (settled != paxos.isSettled()) {
-            settled = !settled;
-            right.check();
-            // Make it durable that a new configuration governs: the removed members may be stopped soon.
-            writer.bindAll();
+        if (noticeConfiguration()) {
             persistThenSpeak(true);
         }
+    }
+
+    /**
+     * Returns whether a change of the configuration has begun or ended. The journal must then know it before any peer
+     * does: the removed members may be stopped soon.
+     */
+    private boolean noticeConfiguration() {
+        if (settled == paxos.isSettled() && governing.equals(paxos.governing())) {
+            return false;
+        }
+        settled = paxos.isSettled();
+        governing = paxos.governing();
+        perform(paxos.endTurn());
+        right.check();
+        writer.bindAll();
+        return true;
     }
 
     private void count() {

@@ -69,9 +69,12 @@ final class JournalWriter {
         appended += record.binding() ? 1 : 0;
     }
 
-    /** Treats all records so far as binding. */
+    /** Treats all records so far as binding, also for the messages that are held already. */
     void bindAll() {
         appended++;
+        for (int left = messages.size(); left > 0; left--) {
+            hold(messages.remove().send());
+        }
     }
 
     void hold(Send send) {

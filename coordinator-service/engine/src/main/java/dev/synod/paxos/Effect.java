@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public sealed interface Effect {
 
-    /** A record for the journal. It must be durable before any {@link Send} of the same step is sent. */
+    /** A record for the journal. It must be durable before any {@link Send} that follows it is sent. */
     sealed interface Persist extends Effect {
 
         /** False if a crash may lose the record: chosen decrees can be learned again, promises and votes cannot. */
@@ -90,10 +90,10 @@ public sealed interface Effect {
         }
     }
 
-    /** A message to send as soon as all records of this step and of earlier steps are durable. */
+    /** A message to send as soon as all records before it are durable, also those of earlier steps. */
     record Send(NodeId to, Message message) implements Effect {}
 
-    /** A message that may be sent at once, because it does not depend on the records of this step. */
+    /** A message that may be sent at once, because it depends on no record that may not be durable yet. */
     record SendEarly(NodeId to, Message message) implements Effect {}
 
     /** Chosen decrees for the state machine, in slot order, without gaps, each once (invariant PREFIX). */

@@ -12,6 +12,7 @@ import dev.synod.paxos.Vote;
 import dev.synod.simulation.world.Watch;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class PromiseChecker implements Watch {
 
     private final Map<Ballot, Opening> openings = new HashMap<>();
     private final Map<Ballot, Integer> opened = new HashMap<>();
+    /** The highest ballot that each node has promised in a message, in its present life. */
+    private final Map<NodeId, Ballot> promised = new HashMap<>();
+
     /** Ballots in which something was proposed. */
     private final Set<Ballot> presiding = new HashSet<>();
 
@@ -40,6 +44,11 @@ final class PromiseChecker implements Watch {
     PromiseChecker(Ledger ledger, Acceptors acceptors) {
         this.ledger = ledger;
         this.acceptors = acceptors;
+    }
+
+    @Override
+    public void started(NodeId node, int life, List<Persist> memory) {
+        promised.remove(node);
     }
 
     /** Who votes alone opens its ballots without a word to anybody. */
@@ -112,6 +121,7 @@ final class PromiseChecker implements Watch {
     private void promises(NodeId node, Message.Promise promise) {
         isDurable(node, promise.ballot(), promise);
         hadNotPromisedAbove(node, promise.ballot(), promise);
+        promised.put(node, promise.ballot());
         for (Vote vote : promise.votes()) {
             Law.PERSIST_FIRST.check(
                     hasVoted(node, vote.slot(), vote.ballot()),
@@ -164,7 +174,9 @@ final class PromiseChecker implements Watch {
 
     /** What it promised later in the same sync is no matter: the message was decided on before. */
     private void hadNotPromisedAbove(NodeId node, Ballot ballot, Message message) {
-        Ballot before = acceptors.promisedBeforeTurn(node);
+        Ballot durable = acceptors.promisedBeforeTurn(node);
+        Ballot sent = promised.getOrDefault(node, Ballot.ZERO); // messages leave in order
+        Ballot before = sent.isAbove(durable) ? sent : durable;
         Law.P1A.check(
                 !before.isAbove(ballot), () -> "node " + node + " has promised " + before + " and sends " + message);
     }

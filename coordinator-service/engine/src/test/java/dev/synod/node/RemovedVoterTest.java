@@ -1,0 +1,55 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.paxos.Effect.KnownChosen;
+import dev.synod.paxos.Message.Chosen;
+import dev.synod.paxos.Message.ChosenThrough;
+import dev.synod.paxos.Message.Confirmed;
+import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** An operator stops a removed voter when the others have confirmed that they no longer need it. */
+class RemovedVoterTest {
+
+    @Test
+    void aVoterConfirmsThatANewConfigurationGovernsOnlyWhenItWouldKnowThatAfterACrash() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(3));
+        var president = table.president();
+        NodeId staying = table.others(president).getFirst().status().self();
+        NodeId leaving = table.others(president).getLast().status().self();
+        var journal = table.journal(staying);
+        var durableWhenFirstConfirmed = new HashMap<Slot, Slot>();
+        table.lose(message -> {
+            if (message instanceof Consensus(Confirmed confirmed) && confirmed.disk().equals(journal.disk())) {
+                durableWhenFirstConfirmed.putIfAbsent(confirmed.chosenThrough(), knownAfterCrash(journal));
+            }
+            // So only a heartbeat tells it.
+            return message instanceof Consensus(ChosenThrough news) || message instanceof Consensus(Chosen decrees);
+        });
+
+        table.wait(president.administer(new AdminRequest.Remove(leaving), Duration.ofSeconds(5)));
+        table.advance(Duration.ofSeconds(1));
+
+        Slot last = president.status().chosenThrough();
+        assertThat(last.number()).isGreaterThan(NodeSettings.Limits.STANDARD.inFlight());
+        assertThat(durableWhenFirstConfirmed).containsEntry(last, last);
+    }
+
+    private static Slot knownAfterCrash(ReplayableJournal journal) {
+        var known = new TreeSet<Slot>();
+        known.add(Slot.ZERO);
+        journal.copy().replay(record -> {
+            if (record instanceof KnownChosen(Slot through)) {
+                known.add(through);
+            }
+        });
+        return known.last();
+    }
+}
