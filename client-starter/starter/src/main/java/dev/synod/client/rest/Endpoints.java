@@ -8,6 +8,7 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -89,7 +90,7 @@ final class Endpoints {
 
         /** Sends the request to each coordinator once. If none settles it, throws the last failure. */
         HttpAnswer once() {
-            SynodException last = new SynodException.Unavailable("the request was sent to no coordinator");
+            SynodException last = null;
             var pause = Duration.ZERO;
             int first = preferred;
             for (int i = 0; i < endpoints.size(); i++) {
@@ -109,7 +110,7 @@ final class Endpoints {
                 }
                 mayHaveHappened |= last instanceof SynodException.UnknownOutcome && !request.isRead();
             }
-            throw end(last, pause);
+            throw end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
         }
 
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */
