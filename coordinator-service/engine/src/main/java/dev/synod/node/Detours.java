@@ -7,6 +7,7 @@ import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -44,6 +45,9 @@ final class Detours implements Transport {
     private final Map<NodeId, Long> heard = new TreeMap<>();
     /** When this node asked a president that has not answered since. */
     private final Map<NodeId, Long> unanswered = new TreeMap<>();
+    /** The nodes that this one connects to. An observer leaves its source when it gets another. */
+    private Set<NodeId> connected = Set.of();
+
     private boolean isVoter;
     private long lastHeartbeat;
     private Optional<HeardElsewhere> president = Optional.empty();
@@ -152,7 +156,7 @@ final class Detours implements Transport {
     @Override
     public void send(NodeId to, PeerMessage message) {
         Detour detour = detours.get(to);
-        if (detour != null && Relayed.isPossible(message)) {
+        if (detour != null && connected.contains(detour.through()) && Relayed.isPossible(message)) {
             direct.send(detour.through(), new Relayed(self, to, message));
         } else {
             if (Relayed.isRequest(message)) {
@@ -169,6 +173,7 @@ final class Detours implements Transport {
 
     @Override
     public void connectTo(SortedMap<NodeId, String> nodes) {
+        connected = Set.copyOf(nodes.keySet());
         direct.connectTo(nodes);
     }
 

@@ -35,6 +35,7 @@ public final class Segments implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Segments.class);
 
+    /** ext4 keeps a larger write in one piece of memory, and looks at all of it for each later write. */
     private static final int ZEROS = 16 << 10;
 
     private final JournalFiles home;
