@@ -8,7 +8,6 @@ import dev.synod.node.metrics.CommandTimings;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +28,7 @@ class CommandTimingsTest {
             new NodePorts(
                     new ReplayableJournal(() -> nanos += 5 * MILLISECOND),
                     (to, message) -> {},
-                    new HandClock(),
+                    new HandClock(() -> nanos, () -> nanos + wallAhead),
                     bound -> bound / 2,
                     Runnable::run));
     private final CommandTimings timings = node.counters().commands();
@@ -87,18 +86,5 @@ class CommandTimingsTest {
         node.turn();
         assertThat(later).isCompleted();
         assertThat(timings.queue().sum()).isEqualTo(3 * MILLISECOND);
-    }
-
-    private final class HandClock implements NodeClock {
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant wall() {
-            return Instant.EPOCH.plusNanos(nanos + wallAhead);
-        }
     }
 }

@@ -12,7 +12,6 @@ import dev.synod.paxos.Effect.Send;
 import dev.synod.paxos.Message.ChosenThrough;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ class JournalWriterTest {
     });
     private final DiskSpeed speed = new DiskSpeed(8 * HEARTBEAT, new NodeCounters(), 0);
     private final JournalWriter writer = new JournalWriter(
-            new NodePorts(journal, (to, message) -> {}, new HandClock(), bound -> 0, Runnable::run),
+            new NodePorts(journal, (to, message) -> {}, new HandClock(() -> now), bound -> 0, Runnable::run),
             speed,
             HEARTBEAT,
             nanos -> speed.synced(now, nanos),
@@ -168,18 +167,5 @@ class JournalWriterTest {
 
     private static Send message(long number) {
         return new Send(new NodeId(2), new ChosenThrough(new Ballot(1, new NodeId(1)), new Slot(number)));
-    }
-
-    private final class HandClock implements NodeClock {
-
-        @Override
-        public long nanos() {
-            return now;
-        }
-
-        @Override
-        public Instant wall() {
-            return Instant.EPOCH.plusNanos(now);
-        }
     }
 }

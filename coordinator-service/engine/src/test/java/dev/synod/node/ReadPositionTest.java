@@ -30,7 +30,6 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.Vote;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,8 @@ class ReadPositionTest {
                     Founders.addresses(3),
                     new NodeSettings.Pace(Duration.ofMillis(50), Duration.ofMillis(400)),
                     Limits.STANDARD),
-            new NodePorts(new ReplayableJournal(), this::say, new HandClock(), bound -> bound / 2, Runnable::run));
+            new NodePorts(
+                    new ReplayableJournal(), this::say, new HandClock(() -> nanos), bound -> bound / 2, Runnable::run));
 
     /**
      * The session's time runs out, its expiry is proposed, and only then its client's renewal arrives by way of node
@@ -215,18 +215,5 @@ class ReadPositionTest {
 
     private List<ReadFrom> answers() {
         return said.stream().filter(ReadFrom.class::isInstance).map(ReadFrom.class::cast).toList();
-    }
-
-    private final class HandClock implements NodeClock {
-
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public Instant wall() {
-            return Instant.EPOCH.plusNanos(nanos);
-        }
     }
 }

@@ -154,17 +154,7 @@ class UpgradeTest {
                 Founders.addresses(whole.foundation().latest().voters().nodes()),
                 new NodeSettings.Pace(Duration.ofMillis(50), Duration.ofMillis(400)),
                 NodeSettings.Limits.STANDARD);
-        var clock = new NodeClock() {
-            @Override
-            public long nanos() {
-                return 0;
-            }
-
-            @Override
-            public Instant wall() {
-                return Instant.EPOCH;
-            }
-        };
+        var clock = new HandClock(() -> 0);
         var node = new Node(settings, new NodePorts(journal, (to, message) -> {}, clock, bound -> 0, Runnable::run));
         node.turn();
 

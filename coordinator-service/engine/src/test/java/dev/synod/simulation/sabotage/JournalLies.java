@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -43,15 +44,20 @@ final class JournalLies {
         return new NodePorts(journal, honest.transport(), honest.clock(), honest.random(), honest.background());
     }
 
-    /** Sometimes a sync only says that it is done, and the records reach the disk with the next one. */
-    static Wiring answersBeforePersisting(long seed) {
+    /** Gives each node another journal in place of its honest one. */
+    private static Wiring around(BiFunction<Machine, Journal, Journal> lying) {
         return new Wiring() {
             @Override
             public NodePorts ports(Machine machine, NodePorts honest) {
-                Chance chance = new Chance(seed, Chance.Concern.SABOTAGE, machine.id().number());
-                return with(new Late(honest.journal(), chance), honest);
+                return with(lying.apply(machine, honest.journal()), honest);
             }
         };
+    }
+
+    /** Sometimes a sync only says that it is done, and the records reach the disk with the next one. */
+    static Wiring answersBeforePersisting(long seed) {
+        return around((machine, honest) ->
+                new Late(honest, new Chance(seed, Chance.Concern.SABOTAGE, machine.id().number())));
     }
 
     private static final class Late extends JournalAround {
@@ -71,12 +77,7 @@ final class JournalLies {
 
     /** A sync that the journal's thread has only begun counts as done. */
     static Wiring speaksDuringASync(long seed) {
-        return new Wiring() {
-            @Override
-            public NodePorts ports(Machine machine, NodePorts honest) {
-                return with(new Hasty(honest.journal()), honest);
-            }
-        };
+        return around((machine, honest) -> new Hasty(honest));
     }
 
     private static final class Hasty extends JournalAround {
@@ -139,12 +140,7 @@ final class JournalLies {
     }
 
     private static Wiring replaying(Rewriting rewriting) {
-        return new Wiring() {
-            @Override
-            public NodePorts ports(Machine machine, NodePorts honest) {
-                return with(new Replaying(honest.journal(), memory -> rewriting.rewrite(machine, memory)), honest);
-            }
-        };
+        return around((machine, honest) -> new Replaying(honest, memory -> rewriting.rewrite(machine, memory)));
     }
 
     private static final class Replaying extends JournalAround {
@@ -204,12 +200,7 @@ final class JournalLies {
 
     /** A node ends by the first chosen decree that it cannot read, as it did before such decrees changed nothing. */
     static Wiring endsByGarbage(long seed) {
-        return new Wiring() {
-            @Override
-            public NodePorts ports(Machine machine, NodePorts honest) {
-                return with(new Reading(honest.journal()), honest);
-            }
-        };
+        return around((machine, honest) -> new Reading(honest));
     }
 
     private static final class Reading extends JournalAround {
@@ -281,20 +272,15 @@ final class JournalLies {
     /** A new disk has the id of the lost one. */
     static Wiring speaksForALostDisk(long seed) {
         Map<NodeId, DiskId> first = new HashMap<>();
-        return new Wiring() {
-            @Override
-            public NodePorts ports(Machine machine, NodePorts honest) {
-                DiskId disk = first.computeIfAbsent(
-                        machine.id(), node -> honest.journal().disk());
-                Journal journal = new JournalAround(honest.journal()) {
-                    @Override
-                    public DiskId disk() {
-                        return disk;
-                    }
-                };
-                return new NodePorts(journal, honest.transport(), honest.clock(), honest.random(), honest.background());
-            }
-        };
+        return around((machine, honest) -> {
+            DiskId disk = first.computeIfAbsent(machine.id(), node -> honest.disk());
+            return new JournalAround(honest) {
+                @Override
+                public DiskId disk() {
+                    return disk;
+                }
+            };
+        });
     }
 
     /** Instead of refusing an Accept below its promise, a node votes for it. */

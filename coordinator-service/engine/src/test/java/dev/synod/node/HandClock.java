@@ -1,0 +1,22 @@
+package dev.synod.node;
+
+import java.time.Instant;
+import java.util.function.LongSupplier;
+
+/** A clock that shows what a test has set. Its wall-clock time begins at the epoch. */
+record HandClock(LongSupplier monotonic, LongSupplier sinceEpoch) implements NodeClock {
+
+    HandClock(LongSupplier nanos) {
+        this(nanos, nanos);
+    }
+
+    @Override
+    public long nanos() {
+        return monotonic.getAsLong();
+    }
+
+    @Override
+    public Instant wall() {
+        return Instant.EPOCH.plusNanos(sinceEpoch.getAsLong());
+    }
+}
