@@ -104,8 +104,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
      * A valid command, encoded as a decree's payload.
      *
      * @param told the highest Lamport time in the caller's causal context; 0 if there is none
+     * @param acquire the command, if it asks for one lock
      */
-    record EncodedCommand(Decree.Payload payload, long told) {
+    record EncodedCommand(Decree.Payload payload, long told, Optional<Command.Acquire> acquire) {
 
         /**
          * The largest command in bytes. Even with a full window before it, a Promise then fits into the 16 MiB that the
@@ -117,7 +118,20 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
         private static final Instant AFTER_LAST = Instant.parse("+10000-01-01T00:00:00Z");
 
         static EncodedCommand of(CommandEnvelope envelope) {
-            return new EncodedCommand(envelope.encode(), told(envelope.command()));
+            return of(envelope.encode(), envelope.command());
+        }
+
+        private static EncodedCommand of(Decree.Payload payload, Command command) {
+            return new EncodedCommand(payload, told(command), acquire(command));
+        }
+
+        private static Optional<Command.Acquire> acquire(Command command) {
+            return switch (command) {
+                case Command.Acquire asked -> Optional.of(asked);
+                case Command.WithContext knowing -> acquire(knowing.command());
+                case Command.ByCaller asked -> acquire(asked.command());
+                case Command other -> Optional.empty();
+            };
         }
 
         /**
@@ -129,10 +143,10 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
                 return Optional.empty();
             }
             return tooNew(payload, FeatureLevel.NEWEST).isPresent() && decoded(payload).isEmpty()
-                    ? Optional.of(new EncodedCommand(payload, 0))
+                    ? Optional.of(new EncodedCommand(payload, 0, Optional.empty()))
                     : decoded(payload)
                             .filter(envelope -> isPlausible(envelope.at()))
-                            .map(envelope -> new EncodedCommand(payload, told(envelope.command())));
+                            .map(envelope -> of(payload, envelope.command()));
         }
 
         /** An archive would try for ever to store an event with a time that its database does not know. */

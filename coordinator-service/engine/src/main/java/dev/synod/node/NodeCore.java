@@ -3,8 +3,6 @@ package dev.synod.node;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
-import dev.synod.node.CommandEnvelope.EncodedCommand;
-import dev.synod.node.CommandQueue.Admitted;
 import dev.synod.node.PeerMessage.AskPosition;
 import dev.synod.node.PeerMessage.Consensus;
 import dev.synod.node.PeerMessage.Forward;
@@ -19,7 +17,6 @@ import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,11 +50,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private final PresidencyTransfer transfer;
     private final LoopTimings timings;
     private final NodeCounters counters = new NodeCounters();
-    private Optional<ForwardedCommands> proposals = Optional.empty();
+    private Optional<CommandBatches> proposals = Optional.empty();
     private Slot announced = Slot.ZERO;
     private long now;
     private long nextHeartbeat;
-    private boolean isOwnTurn;
     private boolean isCaughtUp;
 
     NodeCore(NodeSettings settings, NodePorts direct, Consumer<Runnable> later) {
@@ -131,7 +127,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         consensus.heartbeatDue(beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
         reads.dropExpired(now);
         detours.heartbeatDue(consensus.isVoter(), this::isMember, now);
-        proposals.filter(ForwardedCommands::isFull).ifPresent(full -> transfer.openAgain(isOpen(), now));
+        proposals.ifPresent(CommandBatches::heartbeatDue);
+        proposals.filter(it -> it.forwarded().isFull()).ifPresent(full -> transfer.openAgain(isOpen(), now));
         maintenance.heartbeatDue(now);
         if (consensus.isPresiding() && transfer.isWanted()) {
             consensus.handOver(transfer.successor());
@@ -194,26 +191,18 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private boolean canPropose() {
-        var admitted = maintenance.room().admitted();
-        return isOpen()
+        return proposals.filter(it -> it.has(maintenance.room().admitted())).isPresent()
+                && isOpen()
                 && consensus.isPresiding()
                 && !transfer.isWanted()
                 && !consensus.delivery().isPaused() // clients may know events that are not applied here
-                && (commands.hasUnsent(admitted) || proposals.filter(it -> it.has(admitted)).isPresent())
                 && consensus.freeSlots() > 0;
     }
 
     private void proposeWaiting() {
         while (canPropose()) {
             int room = Math.min(settings.limits().batch(), consensus.freeSlots());
-            var admitted = maintenance.room().admitted();
-            var batch = new ArrayList<EncodedCommand>();
-            isOwnTurn = !isOwnTurn; // however many commands wait here or come from peers, the others have their turn
-            if (isOwnTurn) {
-                takeOwn(room, admitted, batch);
-            }
-            proposals.ifPresent(waiting -> batch.addAll(waiting.next(room - batch.size(), admitted)));
-            takeOwn(room, admitted, batch);
+            var batch = proposals.orElseThrow().next(room, maintenance.room().admitted(), now);
             if (!batch.isEmpty()) {
                 // In an earlier turn, this node has applied every event that any client can know of.
                 long highest = state.highestLamport();
@@ -222,10 +211,6 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 batch.forEach(command -> maintenance.room().proposed(command.size()));
             }
         }
-    }
-
-    private void takeOwn(int room, Admitted admitted, List<EncodedCommand> batch) {
-        commands.takeUnsent(room - batch.size(), admitted, now).forEach(one -> batch.add(one.command()));
     }
 
     private void resendOverdue() {
@@ -291,8 +276,9 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void onForward(NodeId from, Forward forward) {
-        if (consensus.isPresiding() && proposals.isPresent() && proposals.get().ballot().equals(forward.ballot())) {
-            var refused = proposals.get().take(from, forward);
+        var forwarded = proposals.map(CommandBatches::forwarded).filter(it -> it.ballot().equals(forward.ballot()));
+        if (consensus.isPresiding() && forwarded.isPresent()) {
+            var refused = forwarded.get().take(from, forward);
             if (!refused.isEmpty()) {
                 ports.transport().send(from, new Overloaded(forward.life(), refused));
             }
@@ -336,7 +322,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private void open(Ballot ballot) {
         commands.presidencyOpened(ballot);
         if (consensus.isPresiding() && isOpen()) {
-            proposals = Optional.of(new ForwardedCommands(ballot, settings.limits()));
+            proposals = Optional.of(new CommandBatches(ballot, settings, commands, state));
             expirations.start(now);
             maintenance.opened(now);
             transfer.failed();

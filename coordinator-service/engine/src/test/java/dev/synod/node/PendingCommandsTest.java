@@ -14,6 +14,7 @@ import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,7 @@ class PendingCommandsTest {
 
     private void begin(long number, Validity sense) {
         answers.add(new CompletableFuture<>());
-        var command = new EncodedCommand(new Decree.Payload(new byte[] {(byte) number}), 0);
+        var command = new EncodedCommand(new Decree.Payload(new byte[] {(byte) number}), 0, Optional.empty());
         pendingCommands.add(new PendingCommands.Pending(number, command, answers.getLast(), sense, 0));
     }
 

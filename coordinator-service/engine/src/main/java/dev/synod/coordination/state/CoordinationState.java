@@ -259,6 +259,11 @@ public final class CoordinationState {
         return locks.findOrNew(name).seen();
     }
 
+    /** Returns whether a hold waits for the lock. */
+    public boolean isAwaited(LockName name) {
+        return locks.find(name).filter(lock -> !lock.queue().isEmpty()).isPresent();
+    }
+
     /** Returns a hold of one lock. A part of a hold of several locks is not found. */
     public Optional<HoldView> hold(LockName lock, HoldName hold) {
         boolean part = locks.many().whole(new HoldKey(lock, hold)).isPresent();
@@ -375,13 +380,8 @@ public final class CoordinationState {
         }
         CausalContext both = told.union(known);
         VectorClock live = processes.live(both).vector();
-        VectorClock vector = both.vector().retain(process -> live.of(process) > 0 || mayPublish(process));
+        VectorClock vector = both.vector().retain(name -> live.of(name) > 0 || sessions.mayPublish(name, applied));
         return processes.shortened(new CausalContext(both.lamport(), vector), "");
-    }
-
-    private boolean mayPublish(String process) {
-        int at = process.indexOf('@');
-        return sessions.isOpen(process) || (at > 0 && Long.parseLong(process.substring(at + 1)) > applied.number());
     }
 
     /**

@@ -136,6 +136,12 @@ final class SessionTable {
                 : Optional.empty();
     }
 
+    /** Returns whether the process is an open session, or one that may have been opened after {@code applied}. */
+    boolean mayPublish(String process, Position applied) {
+        int at = process.indexOf('@');
+        return isOpen(process) || (at > 0 && Long.parseLong(process.substring(at + 1)) > applied.number());
+    }
+
     /** Returns whether the process with this name in vector clocks is an open session. */
     boolean isOpen(String process) {
         return byName.containsKey(process);
