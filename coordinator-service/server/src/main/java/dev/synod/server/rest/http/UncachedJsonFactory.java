@@ -12,26 +12,50 @@ import tools.jackson.core.sym.CharsToNameCanonicalizer;
 /**
  * Makes parsers that forget the field names which they have read. Jackson would keep thousands of them, of any length,
  * and clients choose them. Its own switch for that also selects a parser that accepts invalid UTF-8.
+ *
+ * <p>Only small bodies share a few names, because a new table takes longer than to read such a body.
  */
 public final class UncachedJsonFactory extends JsonFactory {
 
+    private static final int SMALL_BYTES = 2 << 10;
+    private static final int MOST_NAMES = 128;
+
+    private transient volatile Names shared = newNames();
+
+    /** @param chars for other encodings than UTF-8 */
+    private record Names(ByteQuadsCanonicalizer bytes, CharsToNameCanonicalizer chars) {}
+
+    private Names newNames() {
+        return new Names(ByteQuadsCanonicalizer.createRoot(), CharsToNameCanonicalizer.createRoot(this));
+    }
+
+    private Names sharedNames() {
+        var names = shared;
+        if (names.bytes().size() + names.chars().size() > MOST_NAMES) {
+            names = newNames();
+            shared = names;
+        }
+        return names;
+    }
+
     @Override
     protected JsonParser _createParser(ObjectReadContext read, IOContext io, InputStream in) {
-        return parser(read, new ByteSourceJsonBootstrapper(io, in));
+        return parser(read, new ByteSourceJsonBootstrapper(io, in), newNames());
     }
 
     @Override
     protected JsonParser _createParser(ObjectReadContext read, IOContext io, byte[] bytes, int from, int length) {
-        return parser(read, new ByteSourceJsonBootstrapper(io, bytes, from, length));
+        var names = length <= SMALL_BYTES ? sharedNames() : newNames();
+        return parser(read, new ByteSourceJsonBootstrapper(io, bytes, from, length), names);
     }
 
-    private JsonParser parser(ObjectReadContext read, ByteSourceJsonBootstrapper source) {
+    private JsonParser parser(ObjectReadContext read, ByteSourceJsonBootstrapper source, Names names) {
         return source.constructParser(
                 read,
                 read.getStreamReadFeatures(_streamReadFeatures),
                 read.getFormatReadFeatures(_formatReadFeatures),
-                ByteQuadsCanonicalizer.createRoot(),
-                CharsToNameCanonicalizer.createRoot(this),
+                names.bytes(),
+                names.chars(),
                 _factoryFeatures);
     }
 }
