@@ -131,7 +131,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Session keepAlive(String session) {
-        return call(context -> sessions.keepAlive(session, context));
+        return call(context -> sessions.keepAlive(session, context).await());
     }
 
     @Override
@@ -143,29 +143,29 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        return call(context -> locks.acquire(lock, hold, request, context));
+        return call(context -> locks.acquire(lock, hold, request, context).await());
     }
 
     @Override
     public void release(String lock, String hold) {
-        call(context -> locks.release(lock, hold, Optional.empty(), context));
+        call(context -> locks.release(lock, hold, Optional.empty(), context).await());
     }
 
     @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
-        return call(context -> locks.acquireAll(hold, request, context));
+        return call(context -> locks.acquireAll(hold, request, context).await());
     }
 
     @Override
     public void releaseAll(String hold) {
-        call(context -> locks.releaseAll(hold, Optional.empty(), context));
+        call(context -> locks.releaseAll(hold, Optional.empty(), context).await());
     }
 
     @Override
     public boolean isCurrent(String lock, long fencingToken) {
         return succeedsUnless(
                 ProblemType.STALE_FENCING_TOKEN,
-                context -> locks.check(lock, Optional.of(String.valueOf(fencingToken)), context)).isPresent();
+                context -> locks.check(lock, Optional.of(String.valueOf(fencingToken)), context).await()).isPresent();
     }
 
     /** The answer; empty if the request is refused with this problem. */
@@ -222,7 +222,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     public List<Event> publish(String topic, List<PublishRequest> drafts, String idempotencyKey) {
         var published = new PublishedEvents(
                 PublishedEvents.Form.ARRAY, List.copyOf(drafts), Optional.of(idempotencyKey), List.of());
-        return call(context -> events.publish(topic, published, context));
+        return call(context -> events.publish(topic, published, context).await());
     }
 
     @Override

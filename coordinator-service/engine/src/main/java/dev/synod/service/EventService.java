@@ -69,17 +69,18 @@ public final class EventService {
     // ---- publish
 
     /** Publishes events of one session, all or none, in the given order. */
-    public Result<List<Event>> publish(String topic, PublishedEvents events, RequestContext request) {
+    public Deferred<Result<List<Event>>> publish(String topic, PublishedEvents events, RequestContext request) {
         RequestValidation.checkIdempotencyKey(events.key());
         var fields = new RequestValidation();
         var name = fields.read("topic", topic, TopicName::new);
         var publish = parser.parse(events, fields);
         fields.check();
         if (name.orElseThrow().isReserved()) {
-            return forbidden("Only the cluster publishes to " + topic + ".", request);
+            return Deferred.blocking(() -> forbidden("Only the cluster publishes to " + topic + ".", request));
         }
         return node.command(
                 publish.orElseThrow().to(name.orElseThrow()),
+                outcome -> outcome instanceof Outcome.Published(var published) && published.size() <= NodeClient.FEW,
                 outcome -> outcome instanceof Outcome.Published(var published)
                         ? Optional.of(mapper.events(published))
                         : Optional.empty(),

@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * Acquires one lock, or several at once. It submits the command, waits in the queue, and leaves the queue when the time
@@ -68,17 +70,33 @@ final class LockAcquisition<T> {
         }
     }
 
-    Result<T> acquire(Command command, Duration wait) {
+    Deferred<Result<T>> acquire(Command command, Duration wait) {
         long waitEnds = waiter.nanos() + waiter.limit(wait).toNanos();
         var limit = waiter.limit(wait.plus(NodeClient.REQUEST_TIME));
-        var answer = node.submit(terms.session().opening(command), limit, request);
-        if (!wait.isZero() && answer instanceof Answer.Done<Outcome> done) {
-            var waiting = target.in(done.value()).filter(HoldTarget.Found::waits);
-            if (waiting.isPresent()) {
-                isNewSession = waiting.get().session().opened().equals(done.position());
-                return waitInQueue(waiting.get().session(), waitEnds).knowing(request.known());
-            }
-        }
+        return node.submit(terms.session().opening(command), limit, LockAcquisition::isShort, request)
+                .then(answer -> {
+                    if (!wait.isZero() && answer instanceof Answer.Done<Outcome> done) {
+                        var waiting = target.in(done.value()).filter(HoldTarget.Found::waits);
+                        if (waiting.isPresent()) {
+                            isNewSession = waiting.get().session().opened().equals(done.position());
+                            return waitInQueue(waiting.get().session(), waitEnds)
+                                    .map(result -> result.knowing(request.known()));
+                        }
+                    }
+                    return new Deferred.Ready<>(result(answer));
+                });
+    }
+
+    /** A lock delay needs another question to the node. */
+    private static boolean isShort(Outcome outcome) {
+        return outcome instanceof Outcome.Held
+                || outcome instanceof Outcome.Waits
+                || (outcome instanceof Outcome.LockUnavailable taken
+                        && taken.withheld().isEmpty()
+                        && taken.holders().size() <= NodeClient.FEW);
+    }
+
+    private Result<T> result(Answer<Outcome> answer) {
         return node.result(answer, request, (outcome, position) -> target.in(outcome)
                 .<Result<T>>map(hold -> new Result.Ok<>(hold.body(), position))
                 .orElseGet(() -> new Result.Failed<>(refusal(outcome), position)));
@@ -104,44 +122,53 @@ final class LockAcquisition<T> {
                 .toList());
     }
 
-    private Result<T> waitInQueue(SessionId session, long waitEnds) {
+    private Deferred<Result<T>> waitInQueue(SessionId session, long waitEnds) {
+        if (waitEnds - waiter.nanos() <= 0) {
+            return Deferred.blocking(() -> waitIsOver(session));
+        }
         if (!waiter.enter()) {
-            return cannotWait(session);
+            return Deferred.blocking(() -> cannotWait(session));
         }
-        try {
-            while (true) {
-                long left = waitEnds - waiter.nanos();
-                if (left <= 0) {
-                    return waitIsOver(session);
-                }
-                var change = node.await(
-                        target.key(),
-                        state -> Optional.of(look(state, session)).filter(Seen::isSettled),
-                        untilRenewal(left));
-                switch (waiter.await(change)) {
-                    case Waited.Answered<Answer<Optional<Seen<T>>>>(Answer.Done<Optional<Seen<T>>> seen) -> {
-                        boolean isOwn = terms.session().owner() instanceof Owner.OwnSession;
-                        if (seen.value().isPresent()) {
-                            return isOwn ? renewed(session) : result(seen.value().get(), session, seen.position());
-                        }
-                        if (isOwn) {
-                            node.keepAlive(session); // the client is there
-                        }
-                    }
-                    case Waited.ClientGone<Answer<Optional<Seen<T>>>> gone -> {
-                        return waitIsOver(session);
-                    }
-                    case Waited.Answered<Answer<Optional<Seen<T>>>> refused -> {
-                        return cannotWait(session);
-                    }
-                    case Waited.Closing<Answer<Optional<Seen<T>>>> closing -> {
-                        return cannotWait(session);
-                    }
-                }
+        var first = nextChange(session, waitEnds);
+        return Deferred.after(first, seen -> seen.isPresent() && !hasOwnSession(), () -> {
+            try {
+                return new Deferred.Ready<>(awaitChanges(first, session, waitEnds));
+            } finally {
+                waiter.leave();
             }
-        } finally {
-            waiter.leave();
+        });
+    }
+
+    private boolean hasOwnSession() {
+        return terms.session().owner() instanceof Owner.OwnSession;
+    }
+
+    private CompletableFuture<Answer<Optional<Seen<T>>>> nextChange(SessionId session, long waitEnds) {
+        return node.await(
+                target.key(),
+                state -> Optional.of(look(state, session)).filter(Seen::isSettled),
+                untilRenewal(Math.max(1, waitEnds - waiter.nanos())));
+    }
+
+    private Result<T> awaitChanges(
+            CompletableFuture<Answer<Optional<Seen<T>>>> first, SessionId session, long waitEnds) {
+        // An answer that is there counts even if the client has given up: to leave the queue would block.
+        var waited = first.state() == Future.State.SUCCESS
+                ? new Waited.Answered<>(first.resultNow())
+                : waiter.await(first);
+        while (waited instanceof Waited.Answered<Answer<Optional<Seen<T>>>>(Answer.Done<Optional<Seen<T>>> seen)) {
+            if (seen.value().isPresent()) {
+                return hasOwnSession() ? renewed(session) : result(seen.value().get(), session, seen.position());
+            }
+            if (hasOwnSession()) {
+                node.keepAlive(session); // the client is there
+            }
+            if (waitEnds - waiter.nanos() <= 0) {
+                return waitIsOver(session);
+            }
+            waited = waiter.await(nextChange(session, waitEnds));
         }
+        return waited instanceof Waited.ClientGone ? waitIsOver(session) : cannotWait(session);
     }
 
     /**

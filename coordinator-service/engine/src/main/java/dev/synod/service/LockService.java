@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public final class LockService {
     // ---- acquire
 
     /** Acquires a lock, or waits for it in its queue. */
-    public Result<Hold> acquire(String lock, String hold, HoldRequest body, RequestContext request) {
+    public Deferred<Result<Hold>> acquire(String lock, String hold, HoldRequest body, RequestContext request) {
         var fields = new RequestValidation();
         var lockName = fields.readNew("lock", lock, LockName::new);
         var holdName = fields.readNew("hold", hold, HoldName::new);
@@ -88,7 +89,7 @@ public final class LockService {
     }
 
     /** Acquires several locks at once, all or none. */
-    public Result<MultiHold> acquireAll(String hold, MultiHoldRequest body, RequestContext request) {
+    public Deferred<Result<MultiHold>> acquireAll(String hold, MultiHoldRequest body, RequestContext request) {
         var fields = new RequestValidation();
         var holdName = fields.readNew("hold", hold, HoldName::new);
         var session = fields.session(body.session(), body.ttl(), body.process(), body.open());
@@ -175,25 +176,26 @@ public final class LockService {
     }
 
     /** Releases a hold, or leaves the queue. Succeeds too if the hold no longer exists. */
-    public Result<Result.Done> release(
+    public Deferred<Result<Result.Done>> release(
             String lock, String hold, Optional<String> fencingToken, RequestContext request) {
         var fields = new RequestValidation();
         return release(target(fields, lock, hold), fencingToken, fields, request);
     }
 
-    public Result<Result.Done> releaseAll(String hold, Optional<String> fencingToken, RequestContext request) {
+    public Deferred<Result<Result.Done>> releaseAll(
+            String hold, Optional<String> fencingToken, RequestContext request) {
         var fields = new RequestValidation();
         return release(target(fields, hold), fencingToken, fields, request);
     }
 
-    private Result<Result.Done> release(
+    private Deferred<Result<Result.Done>> release(
             Optional<? extends HoldTarget<?>> target,
             Optional<String> fencingToken,
             RequestValidation fields,
             RequestContext request) {
         var token = fields.fencingToken(fencingToken);
         fields.check();
-        return node.command(target.orElseThrow().release(token), request);
+        return node.beginCommand(target.orElseThrow().release(token), request);
     }
 
     private static Optional<HoldTarget<Hold>> target(RequestValidation fields, String lock, String hold) {
@@ -310,29 +312,40 @@ public final class LockService {
                 listing, node, request, listed -> new LockPage(listed.map(ApiMapper::lock), listed.next()));
     }
 
-    public Result<Lock> lock(String lock, RequestContext request) {
+    public Deferred<Result<Lock>> lock(String lock, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("lock", lock, LockName::new);
-        return node.show(fields, request, state -> state.lock(name.orElseThrow()), ApiMapper::lock);
+        return show(name, fields, (seen, position) -> new Result.Ok<>(ApiMapper.lock(seen), position), request);
+    }
+
+    private <T> Deferred<Result<T>> show(
+            Optional<LockName> name,
+            RequestValidation fields,
+            BiFunction<LockView, Position, Result<T>> body,
+            RequestContext request) {
+        var consistency = request.consistency(fields);
+        fields.check();
+        return node.read(
+                        consistency,
+                        state -> state.lock(name.orElseThrow()),
+                        seen -> seen.holders().size() + seen.waiting().size() <= NodeClient.FEW,
+                        request)
+                .map(answer -> node.result(answer, request, body));
     }
 
     /** Checks that a fencing token is that of a current holder. */
-    public Result<Result.Done> check(String lock, Optional<String> fencingToken, RequestContext request) {
+    public Deferred<Result<Result.Done>> check(String lock, Optional<String> fencingToken, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("lock", lock, LockName::new);
         var token = fields.requiredToken(fencingToken);
-        var consistency = request.consistency(fields);
-        fields.check();
-        return node.show(
-                consistency,
-                state -> state.lock(name.orElseThrow()).holders().stream()
-                        .flatMap(hold -> ApiMapper.token(hold).stream())
-                        .toList(),
-                (tokens, position) -> tokens.contains(token.orElseThrow())
-                        ? Result.done(position)
-                        : new Result.Failed<>(
-                                Problems.staleToken(tokens.stream().max(FencingToken::compareTo)), position),
-                request);
+        return show(name, fields, (seen, position) -> check(seen, token.orElseThrow(), position), request);
+    }
+
+    private static Result<Result.Done> check(LockView lock, FencingToken token, Position position) {
+        var tokens = lock.holders().stream().flatMap(hold -> ApiMapper.token(hold).stream()).toList();
+        return tokens.contains(token)
+                ? Result.done(position)
+                : new Result.Failed<>(Problems.staleToken(tokens.stream().max(FencingToken::compareTo)), position);
     }
 
     /** Takes a lock away from its holders. Their sessions stay open, except one that belongs to the hold alone. */

@@ -21,12 +21,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Sends commands and reads to the node, waits on the request's thread, and converts the answers to results. */
 public final class NodeClient {
 
     /** How long a request may take in addition to its parameter {@code wait}. */
     public static final Duration REQUEST_TIME = Duration.ofSeconds(5);
+
+    /** An answer with no more entries than this is short: see {@link Deferred.Step}. */
+    static final int FEW = 16;
 
     private final Coordinator coordinator;
     private final CommandTracer tracer;
@@ -53,15 +57,23 @@ public final class NodeClient {
      * is. If the caller may do that, a second decree does it, in that session alone.
      */
     Answer<Outcome> submit(Command command, Duration within, RequestContext request) {
-        var requester = request.requester().filter(known -> command.namesSession());
-        if (requester.isEmpty()) {
-            return send(command, within, request);
-        }
-        var by = requester.get();
+        return submit(command, within, outcome -> false, request).await();
+    }
+
+    /** The same in steps. {@code isShort} says after which outcomes the rest of the request is short. */
+    Deferred<Answer<Outcome>> submit(
+            Command command, Duration within, Predicate<Outcome> isShort, RequestContext request) {
+        return request.requester()
+                .filter(known -> command.namesSession())
+                .map(by -> Deferred.blocking(() -> submit(by, command, within, request)))
+                .orElseGet(() -> send(command, within, isShort, request));
+    }
+
+    private Answer<Outcome> submit(Requester by, Command command, Duration within, RequestContext request) {
         Optional<SessionId> permitted = Optional.empty();
         while (true) {
             var asked = new Command.ByCaller(by.name(), by.reason(), permitted, command);
-            var answer = send(asked, request.waiter().limit(within), request);
+            var answer = send(asked, request.waiter().limit(within), outcome -> false, request).await();
             if (!(answer instanceof Answer.Done<Outcome> done)
                     || !(done.value() instanceof Outcome.NotOwner(var session, var owner))
                     || !by.sessions().allows(session, owner)) {
@@ -71,14 +83,17 @@ public final class NodeClient {
         }
     }
 
-    private Answer<Outcome> send(Command command, Duration within, RequestContext request) {
+    private Deferred<Answer<Outcome>> send(
+            Command command, Duration within, Predicate<Outcome> isShort, RequestContext request) {
         boolean hasContext = !request.known().isEmpty() && command.namesSession();
         var known = hasContext ? new Command.WithContext(request.known(), command) : command;
         var traced = tracer.begin(command);
         var submitted = coordinator.submit(known, within);
-        var answer = join(submitted, new Answer.Unknown<>(), request);
-        traced.accept(submitted);
-        return answer;
+        return Deferred.after(submitted, isShort, () -> {
+            var answer = join(submitted, new Answer.Unknown<>(), request);
+            traced.accept(submitted);
+            return new Deferred.Ready<>(answer);
+        });
     }
 
     /**
@@ -87,15 +102,28 @@ public final class NodeClient {
      * @param body returns the body for a success, and empty for any other outcome, which becomes a problem
      */
     <T> Result<T> command(Command command, Function<Outcome, Optional<T>> body, RequestContext request) {
-        return result(submit(command, time(request), request), request, (outcome, position) -> body.apply(outcome)
-                .<Result<T>>map(success -> new Result.Ok<>(success, position))
-                .orElseGet(() -> new Result.Failed<>(Problems.of(outcome), position)));
+        return command(command, outcome -> false, body, request).await();
+    }
+
+    /** The same in steps. {@code isShort} says for which outcomes the body is short. */
+    <T> Deferred<Result<T>> command(
+            Command command, Predicate<Outcome> isShort, Function<Outcome, Optional<T>> body, RequestContext request) {
+        return submit(command, time(request), isShort, request)
+                .map(answer -> result(answer, request, (outcome, position) -> body.apply(outcome)
+                        .<Result<T>>map(success -> new Result.Ok<>(success, position))
+                        .orElseGet(() -> new Result.Failed<>(Problems.of(outcome), position))));
     }
 
     /** Submits a command whose success has no body, and waits until it is chosen and applied. */
     public Result<Result.Done> command(Command command, RequestContext request) {
+        return beginCommand(command, request).await();
+    }
+
+    /** The same in steps. */
+    Deferred<Result<Result.Done>> beginCommand(Command command, RequestContext request) {
         return command(
                 command,
+                Outcome.Done.class::isInstance,
                 outcome -> outcome instanceof Outcome.Done ? Optional.of(Result.Done.DONE) : Optional.empty(),
                 request);
     }
@@ -104,11 +132,26 @@ public final class NodeClient {
 
     /** Reads from the state. The query runs on the node's event loop, so it must only look up values. */
     <T> Answer<T> read(Consistency consistency, Function<CoordinationState, T> query, RequestContext request) {
+        return read(consistency, query, found -> false, request).await();
+    }
+
+    /** The same in steps. {@code isShort} says after which values the rest of the request is short. */
+    <T> Deferred<Answer<T>> read(
+            Consistency consistency,
+            Function<CoordinationState, T> query,
+            Predicate<T> isShort,
+            RequestContext request) {
         var answer = switch (consistency) {
             case LINEARIZABLE -> coordinator.read(query, time(request));
             case LOCAL -> coordinator.readLocally(query);
         };
-        return join(answer, new Answer.Overloaded<>(), request);
+        return whenRead(answer, isShort, request);
+    }
+
+    private static <T> Deferred<Answer<T>> whenRead(
+            CompletableFuture<Answer<T>> answer, Predicate<T> isShort, RequestContext request) {
+        return Deferred.after(
+                answer, isShort, () -> new Deferred.Ready<>(join(answer, new Answer.Overloaded<>(), request)));
     }
 
     /** Reads from the state, and converts the value to a result. */
@@ -137,8 +180,9 @@ public final class NodeClient {
     }
 
     /** As {@link #renew}, but some milliseconds later, together with other sessions. */
-    <T> Answer<T> keepAlive(SessionId session, Function<CoordinationState, T> query, RequestContext request) {
-        return join(coordinator.keepAlive(session, query, time(request)), new Answer.Overloaded<>(), request);
+    <T> Deferred<Answer<T>> keepAlive(
+            SessionId session, Function<CoordinationState, T> query, Predicate<T> isShort, RequestContext request) {
+        return whenRead(coordinator.keepAlive(session, query, time(request)), isShort, request);
     }
 
     /** Renews a session, and does not wait for the answer. */

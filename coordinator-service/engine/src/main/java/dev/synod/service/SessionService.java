@@ -128,21 +128,25 @@ public final class SessionService {
     }
 
     /** Renews a session. Its time to live starts again, counted from when this request was sent. */
-    public Result<Session> keepAlive(String session, RequestContext request) {
-        return node.result(renew(id(session), request), request, (found, position) -> found.isOfAnother(request)
-                ? new Result.Failed<>(Problems.notOwner(found.id().orElseThrow(), found.caller()), position)
-                : result(found, session, position));
+    public Deferred<Result<Session>> keepAlive(String session, RequestContext request) {
+        return renew(id(session), request)
+                .map(answer -> node.result(answer, request, (found, position) -> found.isOfAnother(request)
+                        ? new Result.Failed<>(Problems.notOwner(found.id().orElseThrow(), found.caller()), position)
+                        : result(found, session, position)));
+    }
+
+    private Deferred<Answer<Lookup>> renew(Optional<SessionId> id, RequestContext request) {
+        return id.isPresent() && request.requester().isEmpty()
+                ? node.keepAlive(id.get(), state -> Lookup.of(state, id), Lookup::isShort, request)
+                : Deferred.blocking(() -> renewOwn(id, request));
     }
 
     /**
      * The node renews any session, so this method first needs the session's caller. It reads it from this node's state,
      * and asks the cluster only if that has no such session.
      */
-    private Answer<Lookup> renew(Optional<SessionId> id, RequestContext request) {
+    private Answer<Lookup> renewOwn(Optional<SessionId> id, RequestContext request) {
         Function<CoordinationState, Lookup> look = state -> Lookup.of(state, id);
-        if (id.isPresent() && request.requester().isEmpty()) {
-            return node.keepAlive(id.get(), look, request);
-        }
         var found = node.read(Consistency.LOCAL, look, request);
         if (id.isPresent() && !isOpen(found)) {
             found = node.read(Consistency.LINEARIZABLE, look, request);
@@ -150,7 +154,7 @@ public final class SessionService {
         boolean mayRenew = isOpen(found)
                 && found instanceof Answer.Done<Lookup> done
                 && !done.value().isOfAnother(request);
-        return mayRenew ? node.keepAlive(id.orElseThrow(), look, request) : found;
+        return mayRenew ? node.keepAlive(id.orElseThrow(), look, Lookup::isShort, request).await() : found;
     }
 
     private static boolean isOpen(Answer<Lookup> answer) {
@@ -207,6 +211,11 @@ public final class SessionService {
                     id.flatMap(state::caller),
                     ended,
                     ended.isPresent() || id.filter(state::isForgotten).isPresent());
+        }
+
+        boolean isShort() {
+            return session.filter(open -> open.holds().size() + open.candidacies().size() <= NodeClient.FEW)
+                    .isPresent();
         }
 
         /** Whether the session is open, and the requester may not use it. */

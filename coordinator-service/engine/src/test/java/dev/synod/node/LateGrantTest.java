@@ -42,7 +42,8 @@ class LateGrantTest {
         var late = acquire(behind, "b", Optional.of("60s"), () -> {
             table.others(behind).forEach(node -> table.cut(node.status().self(), behind.status().self()));
             new LockService(new NodeClient(table.president()))
-                    .release("ledger", "a", Optional.empty(), request(() -> {}));
+                    .release("ledger", "a", Optional.empty(), request(() -> {}))
+                    .await();
             publish(session);
             table.advance(Duration.ofSeconds(10));
             assertThat(acquire(table.president(), "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
@@ -56,7 +57,7 @@ class LateGrantTest {
         var body = new HoldRequest(
                 Optional.empty(), Optional.of(hold.equals("b") ? "2s" : "1h"), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), wait, Optional.empty());
-        return new LockService(new NodeClient(node)).acquire("ledger", hold, body, request(meanwhile));
+        return new LockService(new NodeClient(node)).acquire("ledger", hold, body, request(meanwhile)).await();
     }
 
     private void publish(SessionId session) {

@@ -93,7 +93,7 @@ class LockExplanationTest {
     @Test
     void itsHolderHasStoppedToSendKeepAlives() {
         var dying = people.session("dying", "30s");
-        people.done(people.sessions().keepAlive(dying, people.request()));
+        people.done(people.sessions().keepAlive(dying, people.request()).await());
         people.ask("ledger", dying, "exclusive");
         assertThat(codes(people.whyLock("ledger"))).containsExactly("held");
 

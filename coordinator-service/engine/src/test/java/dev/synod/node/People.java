@@ -115,7 +115,7 @@ final class People {
         var body = new HoldRequest(
                 Optional.of(session), NONE, NONE, Optional.of(mode), permits, Optional.of(lockDelay), NONE,
                 Optional.of(true));
-        return done(locks().acquire(lock, "of-" + process(session), body, request));
+        return done(locks().acquire(lock, "of-" + process(session), body, request).await());
     }
 
     void askForAll(String session, String... names) {
@@ -123,7 +123,8 @@ final class People {
                 .map(lock -> new MultiHoldRequest.Share(Optional.of(lock), NONE, Optional.empty()))
                 .toList();
         done(locks().acquireAll("all", new MultiHoldRequest(
-                Optional.of(session), NONE, NONE, Optional.of(shares), NONE, NONE, Optional.of(true)), request));
+                Optional.of(session), NONE, NONE, Optional.of(shares), NONE, NONE, Optional.of(true)), request)
+                .await());
     }
 
     private static String process(String session) {

@@ -73,7 +73,7 @@ class ProblemsTest {
     void aSessionEndsSoonWithWhatItHolds() {
         for (var process : List.of("idle", "dying")) {
             var session = people.session(process, "30s");
-            people.done(people.sessions().keepAlive(session, people.request()));
+            people.done(people.sessions().keepAlive(session, people.request()).await());
             if (process.equals("dying")) {
                 people.ask("ledger", session, "exclusive");
             }

@@ -12,6 +12,7 @@ import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
@@ -63,7 +64,7 @@ class HoldController {
                 ProblemType.HOLD_RELEASED,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Result<Hold> put(
+    Deferred<Result<Hold>> put(
             @PathVariable String lock,
             @PathVariable String hold,
             @RequestBody HoldRequest body,
@@ -90,7 +91,8 @@ class HoldController {
                     + "can send it again.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
-    Result<Result.Done> release(@PathVariable String lock, @PathVariable String hold, HttpServletRequest request) {
+    Deferred<Result<Result.Done>> release(
+            @PathVariable String lock, @PathVariable String hold, HttpServletRequest request) {
         return locks.release(lock, hold, ApiParameter.FENCING_TOKEN.in(request), contexts.knowing(request));
     }
 

@@ -12,6 +12,7 @@ import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.Result;
@@ -47,7 +48,7 @@ class LockController {
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_LOCKS)
     @ApiOperation(description = "Shows a lock, its holders and its queue.", body = Lock.class)
-    Result<Lock> show(@PathVariable String lock, HttpServletRequest request) {
+    Deferred<Result<Lock>> show(@PathVariable String lock, HttpServletRequest request) {
         return locks.lock(lock, contexts.of(request));
     }
 
@@ -58,7 +59,7 @@ class LockController {
             description = "Checks whether a fencing token belongs to a current holder.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
-    Result<Result.Done> check(@PathVariable String lock, HttpServletRequest request) {
+    Deferred<Result<Result.Done>> check(@PathVariable String lock, HttpServletRequest request) {
         return locks.check(lock, ApiParameter.FENCING_TOKEN.in(request), contexts.of(request));
     }
 

@@ -15,6 +15,7 @@ import dev.synod.server.security.Authorization;
 import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.Deferred;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.LockService;
 import dev.synod.service.Result;
@@ -63,7 +64,7 @@ class MultiHoldController {
                 ProblemType.HOLD_RELEASED,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Result<MultiHold> put(
+    Deferred<Result<MultiHold>> put(
             @PathVariable String hold, @RequestBody MultiHoldRequest body, HttpServletRequest request) {
         return waits.measure(
                 contexts.knowing(request, HoldController.LOOK_UP),
@@ -90,7 +91,7 @@ class MultiHoldController {
                     + " gone.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
-    Result<Result.Done> release(@PathVariable String hold, HttpServletRequest request) {
+    Deferred<Result<Result.Done>> release(@PathVariable String hold, HttpServletRequest request) {
         requireRight(hold, Operation.ACQUIRE_LOCKS, request);
         return locks.releaseAll(hold, ApiParameter.FENCING_TOKEN.in(request), contexts.knowing(request));
     }

@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.node.Coordinator;
+import dev.synod.server.io.EventLoop;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.cluster.ClusterApiConfiguration;
 import dev.synod.server.rest.cluster.ClusterSettings;
@@ -81,7 +82,8 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
 /**
- * The REST API as Spring beans. It needs beans of the types {@link Coordinator} and {@link ClusterSettings}.
+ * The REST API as Spring beans. It needs beans of the types {@link Coordinator}, {@link ClusterSettings} and {@link
+ * EventLoop}.
  *
  * <p>Its settings of Spring MVC and Tomcat are in {@code rest.properties} beside it, with the lowest precedence.
  */
@@ -223,7 +225,8 @@ public class RestConfiguration {
             ObjectProvider<Tracing> tracing,
             ObjectProvider<AuditSettings> audit,
             FilterRegistrationBean<LocalRequestFilter> localRequests,
-            Environment environment) {
+            Environment environment,
+            EventLoop loop) {
         var local = Objects.requireNonNull(localRequests.getFilter());
         boolean isFiltered = environment.containsProperty("synod.security.callers")
                 || audit.stream().anyMatch(settings -> settings.file().isPresent());
@@ -233,7 +236,8 @@ public class RestConfiguration {
                 writer,
                 meters,
                 tracing.getIfAvailable(() -> Tracing.OFF),
-                request -> !isFiltered && (!localRequests.isEnabled() || local.serves(request)));
+                request -> !isFiltered && (!localRequests.isEnabled() || local.serves(request)),
+                loop);
     }
 
     @Bean

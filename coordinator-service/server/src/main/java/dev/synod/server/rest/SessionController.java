@@ -14,6 +14,7 @@ import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.Deferred;
 import dev.synod.service.Result;
 import dev.synod.service.SessionService;
 import jakarta.servlet.http.HttpServletRequest;
@@ -81,7 +82,7 @@ class SessionController {
                             + "sent.",
             body = Session.class,
             problems = {ProblemType.NO_SUCH_SESSION, ProblemType.SESSION_EXPIRED})
-    Result<Session> keepAlive(
+    Deferred<Result<Session>> keepAlive(
             @PathVariable String session,
             @RequestBody(required = false) @Nullable EmptyRequest body,
             HttpServletRequest request) {

@@ -9,7 +9,7 @@ import dev.synod.server.transport.tls.Certificates;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -42,7 +42,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     private final TransportSettings settings;
     private final TransportContext transport;
-    private final EventLoopGroup threads;
+    private final IoEventLoopGroup threads;
     private final InboxReference inbox = new InboxReference();
     private final PeerServer peerServer;
     private final PeerConnections connections;
@@ -144,6 +144,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 transport.soon(task);
             }
         };
+    }
+
+    /** The same thread, for other sockets. What it does for them delays the messages. */
+    public NettyEventLoop eventLoop() {
+        return new NettyEventLoop(threads.next());
     }
 
     /** Ignores nodes whose address {@link PeerAddress#parse} cannot read. */

@@ -24,6 +24,7 @@ import dev.synod.server.ops.SynodInfoContributor;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.security.AuditSettings;
+import dev.synod.server.transport.NettyEventLoop;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
@@ -72,6 +73,11 @@ class NodeBeans {
     PeerTransport peers(OpenedJournal opened, Environment environment, SslBundles bundles) {
         var peer = Binder.get(environment).bindOrCreate("synod.peer", SynodServerProperties.Peer.class);
         return new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release(environment));
+    }
+
+    @Bean
+    NettyEventLoop eventLoop(PeerTransport peers) {
+        return peers.eventLoop().orElseGet(NettyEventLoop::new);
     }
 
     @Bean

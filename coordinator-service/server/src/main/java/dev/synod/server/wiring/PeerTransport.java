@@ -4,6 +4,7 @@ import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
 import dev.synod.paxos.NodeId;
+import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
@@ -55,6 +56,11 @@ final class PeerTransport implements Transport, AutoCloseable {
     /** See {@link TcpTransport#executor}. */
     Optional<Executor> executor() {
         return tcp.map(TcpTransport::executor);
+    }
+
+    /** See {@link TcpTransport#eventLoop}. */
+    Optional<NettyEventLoop> eventLoop() {
+        return tcp.map(TcpTransport::eventLoop);
     }
 
     @Override

@@ -43,6 +43,7 @@ final class ScriptedCoordinator implements Coordinator {
     private final List<AdminRequest> moved = new CopyOnWriteArrayList<>();
     private volatile Optional<Answer<AdminDecision>> ruling = Optional.empty();
     private volatile Duration lastWithin = Duration.ZERO;
+    private volatile Thread lastThread = Thread.currentThread();
 
     /** What is asked of a coordinator. */
     enum Asked {
@@ -53,7 +54,7 @@ final class ScriptedCoordinator implements Coordinator {
         CAUGHT_UP
     }
 
-    private record Told(Asked asked, Class<?> command, Object answer) {}
+    private record Told(Asked asked, Class<?> command, CompletableFuture<?> answer) {}
 
     ScriptedCoordinator(Coordinator node) {
         own = node;
@@ -68,12 +69,17 @@ final class ScriptedCoordinator implements Coordinator {
     /** The next command of this type is not done, but answered so. */
     void answerNext(Class<? extends Command> command, Answer<Outcome> answer) {
         synchronized (told) {
-            told.add(new Told(Asked.SUBMIT, command, answer));
+            told.add(new Told(Asked.SUBMIT, command, CompletableFuture.completedFuture(answer)));
         }
     }
 
     /** The next question of this kind is answered so. */
     void answerNext(Asked asked, Answer<?> answer) {
+        answerNext(asked, CompletableFuture.completedFuture(answer));
+    }
+
+    /** The same, as soon as the test has the answer. */
+    void answerNext(Asked asked, CompletableFuture<Answer<?>> answer) {
         synchronized (told) {
             told.add(new Told(asked, Void.class, answer));
         }
@@ -119,6 +125,16 @@ final class ScriptedCoordinator implements Coordinator {
         return lastWithin;
     }
 
+    /** The thread that asked the last question. */
+    Thread lastThread() {
+        return lastThread;
+    }
+
+    private void noteQuestion() {
+        lastThread = Thread.currentThread();
+        asked.incrementAndGet();
+    }
+
     void forget() {
         node = own;
         submitted.clear();
@@ -143,12 +159,12 @@ final class ScriptedCoordinator implements Coordinator {
 
     @SuppressWarnings("unchecked") // the test knows what it scripts
     private <T> Optional<CompletableFuture<Answer<T>>> scripted(Asked asked, Class<?> command) {
-        return next(asked, command).map(answer -> CompletableFuture.completedFuture((Answer<T>) answer));
+        return next(asked, command).map(answer -> (CompletableFuture<Answer<T>>) answer);
     }
 
     @Override
     public CompletableFuture<Answer<Outcome>> submit(Command command, Duration within) {
-        asked.incrementAndGet();
+        noteQuestion();
         lastWithin = within;
         Optional<CompletableFuture<Answer<Outcome>>> scripted = scripted(Asked.SUBMIT, command.getClass());
         submitted.add(command);
@@ -157,7 +173,7 @@ final class ScriptedCoordinator implements Coordinator {
 
     @Override
     public <T> CompletableFuture<Answer<T>> read(Function<CoordinationState, T> query, Duration within) {
-        asked.incrementAndGet();
+        noteQuestion();
         lastWithin = within;
         Optional<CompletableFuture<Answer<T>>> scripted = scripted(Asked.READ, Void.class);
         return scripted.orElseGet(() -> node.read(query, within));
@@ -165,14 +181,14 @@ final class ScriptedCoordinator implements Coordinator {
 
     @Override
     public <T> CompletableFuture<Answer<T>> readLocally(Function<CoordinationState, T> query) {
-        asked.incrementAndGet();
+        noteQuestion();
         return node.readLocally(query);
     }
 
     @Override
     public <T> CompletableFuture<Answer<T>> renew(
             SessionId session, Function<CoordinationState, T> query, Duration within) {
-        asked.incrementAndGet();
+        noteQuestion();
         lastWithin = within;
         renewed.add(session);
         Optional<CompletableFuture<Answer<T>>> scripted = scripted(Asked.RENEW, Void.class);
@@ -188,7 +204,7 @@ final class ScriptedCoordinator implements Coordinator {
     @Override
     public <T> CompletableFuture<Answer<Optional<T>>> await(
             WatchKey key, Function<CoordinationState, Optional<T>> query, Duration within) {
-        asked.incrementAndGet();
+        noteQuestion();
         Optional<CompletableFuture<Answer<Optional<T>>>> scripted = scripted(Asked.AWAIT, Void.class);
         CompletableFuture<Answer<Optional<T>>> answer = scripted.orElseGet(() -> node.await(key, query, within));
         awaited.incrementAndGet();
@@ -197,7 +213,7 @@ final class ScriptedCoordinator implements Coordinator {
 
     @Override
     public CompletableFuture<Answer<Position>> awaitPosition(Position position, Duration within) {
-        asked.incrementAndGet();
+        noteQuestion();
         lastWithin = within;
         Optional<CompletableFuture<Answer<Position>>> scripted = scripted(Asked.CAUGHT_UP, Void.class);
         return scripted.orElseGet(() -> node.awaitPosition(position, within));
@@ -205,7 +221,7 @@ final class ScriptedCoordinator implements Coordinator {
 
     @Override
     public CompletableFuture<Answer<Duration>> remainingLockDelay(LockName lock) {
-        asked.incrementAndGet();
+        noteQuestion();
         return node.remainingLockDelay(lock);
     }
 

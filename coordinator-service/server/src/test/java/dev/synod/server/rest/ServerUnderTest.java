@@ -9,6 +9,7 @@ import dev.synod.node.NodeSettings;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.cluster.ClusterSettings;
+import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.wiring.MachineClock;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -64,6 +65,11 @@ class ServerUnderTest {
     @Bean
     ScriptedCoordinator coordinator(NodeLoop loop, Node node) {
         return new ScriptedCoordinator(node);
+    }
+
+    @Bean
+    NettyEventLoop eventLoop() {
+        return new NettyEventLoop();
     }
 
     @Bean

@@ -67,9 +67,7 @@ class CloudEventController {
         }
         var published = body.read(session.map(SessionId::toString).orElse(""), fields);
         fields.check();
-        return TopicController.published(
-                events.publish(
-                        topic, new PublishedEvents(body.form(), published, Optional.empty(), body.keys()), context),
-                body.form());
+        var wanted = new PublishedEvents(body.form(), published, Optional.empty(), body.keys());
+        return TopicController.published(events.publish(topic, wanted, context).await(), body.form());
     }
 }

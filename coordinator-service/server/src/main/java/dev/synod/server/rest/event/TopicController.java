@@ -19,6 +19,7 @@ import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.security.NamesSessions;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.Deferred;
 import dev.synod.service.EventBatch;
 import dev.synod.service.EventService;
 import dev.synod.service.EventsRequest;
@@ -112,10 +113,11 @@ class TopicController {
                 ProblemType.KEY_FORGOTTEN,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Reply publish(@PathVariable String topic, @RequestBody Publication body, HttpServletRequest request) {
+    Deferred<Reply> publish(@PathVariable String topic, @RequestBody Publication body, HttpServletRequest request) {
         var key = RequestContexts.idempotencyKey(request);
         var published = new PublishedEvents(body.form(), body.events(), key, List.of());
-        return published(events.publish(topic, published, contexts.knowing(request)), body.form());
+        return events.publish(topic, published, contexts.knowing(request))
+                .map(result -> published(result, body.form()));
     }
 
     /** Returns the answer in the form of the request: one event, or an array. */

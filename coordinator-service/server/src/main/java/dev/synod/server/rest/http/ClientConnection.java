@@ -11,6 +11,11 @@ public interface ClientConnection {
     /** Whether the client has disconnected. Only the thread that serves the request may call this. */
     boolean isGone();
 
+    /** Whether the thread that serves the request may block: an event loop may not. */
+    default boolean mayWait() {
+        return true;
+    }
+
     /** Notes that the request now waits for a change, so it no longer counts among the short ones. */
     default void startWaiting() {}
 

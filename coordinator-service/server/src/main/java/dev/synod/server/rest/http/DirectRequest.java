@@ -28,6 +28,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
     private final String method;
     private final String path;
     private final @Nullable String query;
+    private final RequestPriority priority;
     private final byte[] body;
     private final String header;
     private final Map<String, Object> attributes = new HashMap<>(8);
@@ -42,6 +43,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
         this.method = method;
         this.path = mark < 0 ? target : target.substring(0, mark);
         this.query = mark < 0 ? null : target.substring(mark + 1);
+        this.priority = RequestPriority.of(method, path, query == null ? "" : query);
         this.body = body;
         this.header = header;
     }
@@ -102,7 +104,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
     }
 
     RequestPriority priority() {
-        return RequestPriority.of(method, path, query == null ? "" : query);
+        return priority;
     }
 
     byte[] body() {

@@ -1,15 +1,18 @@
 package dev.synod.server.rest.http;
 
+import dev.synod.server.io.EventLoop;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.http.EndpointTable.Endpoint;
+import dev.synod.service.Deferred;
 import dev.synod.service.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,7 +21,6 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers ordinary requests without Tomcat's servlets and Spring MVC, which need several times as long as the endpoint
@@ -41,6 +43,7 @@ public final class DirectRequests {
     private final RequestMeters meters;
     private final Tracing tracing;
     private final Predicate<HttpServletRequest> isServed;
+    private final EventLoop loop;
     private final Phaser running = new Phaser(1);
 
     /**
@@ -53,13 +56,15 @@ public final class DirectRequests {
             ReplyWriter writer,
             RequestMeters meters,
             Tracing tracing,
-            Predicate<HttpServletRequest> isServed) {
+            Predicate<HttpServletRequest> isServed,
+            EventLoop loop) {
         this.endpoints = new EndpointTable(mapping.getHandlerMethods(), writer.mapper());
         this.rules = rules;
         this.writer = writer;
         this.meters = meters;
         this.tracing = tracing;
         this.isServed = isServed;
+        this.loop = loop;
     }
 
     /** A request, its endpoint, and the arguments with which to call it. */
@@ -67,11 +72,26 @@ public final class DirectRequests {
 
     /** Empty if only Tomcat can answer the request. Nothing is done yet. */
     Optional<Call> read(DirectRequest request) {
+        return read(request, endpoint -> true);
+    }
+
+    /** As {@link #read}; also empty if an event loop cannot answer the request. */
+    Optional<Call> readDeferred(DirectRequest request) {
+        boolean mayWait = request.getHeader(RequestContexts.SYNOD_AFTER) != null;
+        return mayWait ? Optional.empty() : read(request, this::isDeferred);
+    }
+
+    /** Whether an event loop can call the endpoint. A span belongs to the thread that began it. */
+    boolean isDeferred(Endpoint endpoint) {
+        return endpoint.isDeferred() && tracing.equals(Tracing.OFF);
+    }
+
+    private Optional<Call> read(DirectRequest request, Predicate<Endpoint> wanted) {
         if (!request.isPlain()) {
             return Optional.empty();
         }
         var path = EndpointTable.segments(request.getRequestURI());
-        var endpoint = endpoints.find(request.getMethod(), path);
+        var endpoint = endpoints.find(request.getMethod(), path).filter(wanted);
         if (endpoint.isEmpty() || !isOrdinary(request, endpoint.get()) || !isServed.test(request)) {
             return Optional.empty();
         }
@@ -93,51 +113,167 @@ public final class DirectRequests {
     }
 
     /**
-     * Answers a request that has its place.
+     * Takes a place for the request and calls its endpoint; empty if there is no place, and nothing was done.
      *
-     * @throws IOException if the client has gone
+     * @param thread this thread; empty if it is an event loop
      */
-    void answer(Call call, ServedConnection connection, SocketWrapperBase<?> socket) throws IOException {
-        running.register();
-        try {
+    Optional<Exchange> begin(Call call, SocketWrapperBase<?> socket, Admission admission, Optional<Thread> thread) {
+        var connection = new ServedConnection(() -> socket);
+        connection.servedBy(thread);
+        return admission.enter(connection, call.request().priority())
+                ? Optional.of(new Exchange(call, socket, connection, admission))
+                : Optional.empty();
+    }
+
+    /** What an endpoint has thrown. */
+    private record Thrown(Throwable cause) {}
+
+    /** The rules have answered the request, so its endpoint was not called. */
+    private record Answered() {}
+
+    /** A request that has begun. It may move from one thread to another, and one of them must end it. */
+    final class Exchange {
+
+        private final Call call;
+        private final SocketWrapperBase<?> socket;
+        private final ServedConnection connection;
+        private final Admission admission;
+        private final DirectResponse response;
+        private final Tracing.RequestSpan span;
+        private Deferred<?> left;
+        private boolean isWritten;
+
+        private Exchange(Call call, SocketWrapperBase<?> socket, ServedConnection connection, Admission admission) {
+            this.call = call;
+            this.socket = socket;
+            this.connection = connection;
+            this.admission = admission;
+            response = new DirectResponse(socket);
+            running.register();
             call.request().setAttribute(ClientConnection.ATTRIBUTE, connection);
-            var response = new DirectResponse(socket);
-            var span = tracing.begin(call.request());
-            try {
-                answer(call, response);
-                response.end();
-            } finally {
-                span.end(call.request().getMethod(), call.endpoint().pattern(), response.getStatus());
+            span = tracing.begin(call.request());
+            left = attempt(this::callEndpoint);
+        }
+
+        private Deferred<?> callEndpoint() throws IOException, ReflectiveOperationException {
+            if (!rules.preHandle(call.request(), response, call.endpoint().handler())) {
+                return new Deferred.Ready<>(new Answered());
             }
+            var returned = Objects.requireNonNull(call.endpoint().call(call.arguments()));
+            return returned instanceof Deferred<?> deferred ? deferred : new Deferred.Ready<>(returned);
+        }
+
+        private static Deferred<?> attempt(Callable<Deferred<?>> work) {
+            try {
+                return work.call();
+            } catch (InvocationTargetException thrown) {
+                return new Deferred.Ready<>(new Thrown(Objects.requireNonNullElse(thrown.getCause(), thrown)));
+            } catch (Exception | Error thrown) {
+                return new Deferred.Ready<>(new Thrown(thrown));
+            }
+        }
+
+        /** Goes on as far as an event loop may. Returns the node's answer if only that is missing. */
+        Optional<CompletableFuture<?>> takeShortSteps() {
+            while (left instanceof Deferred.Step<?> step) {
+                if (!step.answer().isDone()) {
+                    return Optional.of(step.answer());
+                }
+                if (!isShort(step)) {
+                    break;
+                }
+                left = attempt(step.next()::get);
+                if (left instanceof Deferred.Step<?> next && !next.answer().isDone()) {
+                    connection.startWaiting(); // the node has answered, so this is a wait for a change
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static boolean isShort(Deferred.Step<?> step) {
+            try {
+                return step.isShort().getAsBoolean();
+            } catch (RuntimeException defect) {
+                return false; // the step itself reports it
+            }
+        }
+
+        /**
+         * Ends the request if that needs no waiting, neither for the node nor for the client. Otherwise, and after an
+         * exception, {@link #end} must follow.
+         */
+        boolean endAtOnce() throws IOException {
+            if (!(left instanceof Deferred.Ready<?>(var value)) || value instanceof Thrown) {
+                return false;
+            }
+            response.neverBlock();
+            if (!write(value)) {
+                return false;
+            }
+            count();
+            release();
+            return true;
+        }
+
+        /** Ends the request in this thread. Returns false if the client has gone. */
+        boolean end() {
+            connection.servedBy(Optional.of(Thread.currentThread()));
+            try {
+                if (isWritten) {
+                    socket.flush(true);
+                } else {
+                    write(attempt(() -> new Deferred.Ready<>(left.await())).await());
+                }
+                count();
+                return true;
+            } catch (IOException gone) {
+                return false;
+            } finally {
+                release();
+            }
+        }
+
+        private boolean write(Object value) throws IOException {
+            isWritten = true;
+            try {
+                switch (value) {
+                    case Thrown(var cause) -> refuse(cause);
+                    case Answered _ -> {} // written already
+                    default -> writer.write(value, call.endpoint().status(), call.request(), response);
+                }
+            } catch (RuntimeException thrown) {
+                refuse(thrown);
+            } finally {
+                rules.afterCompletion(call.request(), response, call.endpoint().handler(), null);
+            }
+            return response.end();
+        }
+
+        private void refuse(Throwable thrown) throws IOException {
+            switch (thrown) {
+                case InvalidRequestException refused ->
+                    ProblemResponses.write(refused.problem(), writer.mapper(), response);
+                case IOException clientGone -> throw clientGone;
+                case Error error -> throw error;
+                default -> ProblemResponses.write(ProblemExceptionHandler.internal(thrown), writer.mapper(), response);
+            }
+        }
+
+        private void count() {
             meters.answered(call.request().getMethod(), call.endpoint().pattern(), response.getStatus(), connection);
-        } finally {
+            admission.served(connection, call.request().priority());
+        }
+
+        private void release() {
+            span.end(call.request().getMethod(), call.endpoint().pattern(), response.getStatus());
+            connection.leave();
             running.arriveAndDeregister();
         }
     }
 
-    private void answer(Call call, HttpServletResponse response) throws IOException {
-        try {
-            if (rules.preHandle(call.request(), response, call.endpoint().handler())) {
-                var answer = call.endpoint().call(call.arguments());
-                writer.write(answer, call.endpoint().status(), call.request(), response);
-            }
-        } catch (InvocationTargetException thrown) {
-            refuse(Objects.requireNonNullElse(thrown.getCause(), thrown), response);
-        } catch (IllegalAccessException | RuntimeException thrown) {
-            refuse(thrown, response);
-        } finally {
-            rules.afterCompletion(call.request(), response, call.endpoint().handler(), null);
-        }
-    }
-
-    private void refuse(Throwable thrown, HttpServletResponse response) throws IOException {
-        switch (thrown) {
-            case InvalidRequestException refused ->
-                ProblemResponses.write(refused.problem(), writer.mapper(), response);
-            case IOException clientGone -> throw clientGone;
-            case Error error -> throw error;
-            default -> ProblemResponses.write(ProblemExceptionHandler.internal(thrown), writer.mapper(), response);
-        }
+    /** The thread for a {@link RequestLoop}. */
+    EventLoop loop() {
+        return loop;
     }
 
     /** Waits until the requests that have begun are answered, for a few seconds. */

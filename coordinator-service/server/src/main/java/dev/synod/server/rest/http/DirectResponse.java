@@ -26,6 +26,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
     private final Body body = new Body();
     private int status = SC_OK;
     private boolean isChunked;
+    private boolean mayBlock = true;
 
     DirectResponse(SocketWrapperBase<?> socket) {
         super(UNSUPPORTED);
@@ -62,8 +63,13 @@ final class DirectResponse extends HttpServletResponseWrapper {
         return body;
     }
 
-    /** Writes what is left of the answer. */
-    void end() throws IOException {
+    /** From now on, what the client does not take at once stays in memory. Only for small answers. */
+    void neverBlock() {
+        mayBlock = false;
+    }
+
+    /** Writes what is left of the answer. Returns false if some of it has stayed in memory. */
+    boolean end() throws IOException {
         if (isChunked) {
             body.writeChunk();
             write(new byte[] {'0', '\r', '\n', '\r', '\n'});
@@ -76,7 +82,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
             System.arraycopy(body.bytes, 0, all, head.length, body.size);
             write(all);
         }
-        socket.flush(true);
+        return !socket.flush(mayBlock);
     }
 
     private byte[] head() {
@@ -85,7 +91,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
     }
 
     private void write(byte[] bytes) throws IOException {
-        socket.write(true, bytes, 0, bytes.length);
+        socket.write(mayBlock, bytes, 0, bytes.length);
     }
 
     private final class Body extends ServletOutputStream {
@@ -118,7 +124,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
             }
             if (size > 0) {
                 DirectResponse.this.write((Integer.toHexString(size) + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                socket.write(true, bytes, 0, size);
+                socket.write(mayBlock, bytes, 0, size);
                 DirectResponse.this.write(new byte[] {'\r', '\n'});
                 size = 0;
             }

@@ -1,5 +1,6 @@
 package dev.synod.server.rest.http;
 
+import dev.synod.service.Deferred;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -63,6 +64,11 @@ final class EndpointTable {
                 }
             }
             return true;
+        }
+
+        /** Whether it returns at once, so that an event loop may call it. */
+        boolean isDeferred() {
+            return handler.getMethod().getReturnType() == Deferred.class;
         }
 
         private int names() {

@@ -43,6 +43,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private volatile Semaphore buffers = new Semaphore(Integer.MAX_VALUE);
     private volatile Optional<Admission> admission = Optional.empty();
     private volatile Supplier<Optional<DirectRequests>> direct = Optional::empty;
+    private volatile Optional<RequestLoop> loop = Optional.empty();
 
     /** @param endsAt when the header must be complete, in nanoseconds */
     private record Incomplete(SocketWrapperBase<NioChannel> socket, long endsAt) implements ClientConnection {
@@ -221,32 +222,46 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return Next.CLOSED;
             }
             if (socket.getSocketBufferHandler().isReadBufferEmpty()) {
-                return awaitNext(socket);
+                boolean isFrequent = direct.get().orElseThrow().isDeferred(call.get().endpoint());
+                return isFrequent && loop().borrow(socket) ? Next.SENDING : awaitNext(socket);
             }
+        }
+    }
+
+    /** Created at the first frequent request: the port for health and metrics has none. */
+    private synchronized RequestLoop loop() {
+        if (loop.isEmpty()) {
+            var answering = direct.get().orElseThrow();
+            loop = Optional.of(new RequestLoop(answering.loop(), answering, admission.orElseThrow(), this::takeBack));
+        }
+        return loop.get();
+    }
+
+    private void takeBack(NioSocketWrapper socket) {
+        if (socket.isClosed() || socket.getSocketBufferHandler().isReadBufferEmpty()) {
+            awaitNext(socket);
+            return;
+        }
+        socket.updateLastRead();
+        socket.setReadTimeout(HEADER_TIME.toMillis());
+        if (!endpoint.processSocket(socket, SocketEvent.OPEN_READ, true)) {
+            socket.close();
         }
     }
 
     /** Returns false if the client has gone. */
     private boolean answer(DirectRequests.Call call, NioSocketWrapper socket) {
-        var connection = new ServedConnection(() -> socket);
-        var priority = call.request().priority();
-        try {
-            socket.getSocketBufferHandler().getReadBuffer().clear();
-            if (!admission.orElseThrow().enter(connection, priority)) {
-                return write(admission.get().refusal(), socket);
-            }
-            direct.get().orElseThrow().answer(call, connection, socket);
-            admission.get().served(connection, priority);
-            return true;
-        } catch (IOException gone) {
-            return false;
-        } finally {
-            connection.leave();
-        }
+        socket.getSocketBufferHandler().getReadBuffer().clear();
+        return direct.get()
+                .orElseThrow()
+                .begin(call, socket, admission.orElseThrow(), Optional.of(Thread.currentThread()))
+                .map(DirectRequests.Exchange::end)
+                .orElseGet(() -> write(admission.orElseThrow().refusal(), socket));
     }
 
     /** Waits until the requests that Tomcat does not know of are answered. */
     void awaitDirect() {
+        loop.ifPresent(RequestLoop::close);
         direct.get().ifPresent(DirectRequests::await);
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.server.rest.http;
 
+import dev.synod.service.Deferred;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter;
 import dev.synod.service.Result;
@@ -38,15 +39,17 @@ public final class LockWaitMetrics {
     }
 
     /** Counts the request while it waits. If it gets the lock, records how long it waited. */
-    public <T> Result<T> measure(
-            RequestContext request, Function<RequestContext, Result<T>> acquire, Predicate<T> isHeld) {
+    public <T> Deferred<Result<T>> measure(
+            RequestContext request, Function<RequestContext, Deferred<Result<T>>> acquire, Predicate<T> isHeld) {
         var waiter = new CountedWaiter(request.waiter());
-        var result = acquire.apply(new RequestContext(
-                request.known(), request.consistency(), waiter, request.topics(), request.requester()));
-        if (waiter.begun != 0 && result instanceof Result.Ok<T> ok && isHeld.test(ok.body())) {
-            granted.record(Duration.ofNanos(waiter.nanos() - waiter.begun));
-        }
-        return result;
+        var counted = new RequestContext(
+                request.known(), request.consistency(), waiter, request.topics(), request.requester());
+        return acquire.apply(counted).map(result -> {
+            if (waiter.begun != 0 && result instanceof Result.Ok<T> ok && isHeld.test(ok.body())) {
+                granted.record(Duration.ofNanos(waiter.nanos() - waiter.begun));
+            }
+            return result;
+        });
     }
 
     private final class CountedWaiter implements RequestWaiter {

@@ -6,6 +6,7 @@ import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.Neighbours;
 import dev.synod.coordination.name.Position;
+import dev.synod.service.Deferred;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -48,6 +49,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
     @Override
     public boolean supportsReturnType(MethodParameter returnType) {
         return Result.class.isAssignableFrom(returnType.getParameterType())
+                || Deferred.class.isAssignableFrom(returnType.getParameterType())
                 || Reply.class.isAssignableFrom(returnType.getParameterType());
     }
 
@@ -62,7 +64,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         if (asked == null || response == null || operation == null) {
             throw new IllegalStateException("not an endpoint of the API, or no HTTP response: " + type);
         }
-        write(value, operation.status(), asked, response);
+        write(value instanceof Deferred<?> deferred ? deferred.await() : value, operation.status(), asked, response);
     }
 
     /**

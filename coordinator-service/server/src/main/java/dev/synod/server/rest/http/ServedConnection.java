@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SecureNioChannel;
@@ -34,7 +35,7 @@ final class ServedConnection implements ClientConnection {
     private @Nullable ClientPlaces places;
     private boolean isWaiting;
     private boolean hasWaited;
-    private volatile @Nullable Thread thread;
+    private volatile Optional<Thread> thread = Optional.empty();
     private volatile long began;
     private volatile long bodyEnds;
     private volatile boolean disconnected;
@@ -53,7 +54,6 @@ final class ServedConnection implements ClientConnection {
         leave();
         hasWaited = false;
         disconnected = false;
-        thread = Thread.currentThread();
         began = System.nanoTime();
         bodyEnds = began + BODY_TIME.plusSeconds(bytes / BODY_BYTES_PER_SECOND).toNanos();
         if (!next.enter(this, most)) {
@@ -61,6 +61,16 @@ final class ServedConnection implements ClientConnection {
         }
         places = next;
         return true;
+    }
+
+    /** Sets the thread that {@link #disconnect} interrupts; none while an event loop serves the request. */
+    void servedBy(Optional<Thread> serving) {
+        thread = serving;
+    }
+
+    @Override
+    public boolean mayWait() {
+        return thread.isPresent();
     }
 
     /** When the request took its place, by {@link System#nanoTime}. */
@@ -182,8 +192,6 @@ final class ServedConnection implements ClientConnection {
                 // That is what was wanted.
             }
         }
-        if (thread != null) {
-            thread.interrupt(); // not every kernel wakes it by itself
-        }
+        thread.ifPresent(Thread::interrupt); // not every kernel wakes it by itself
     }
 }

@@ -66,7 +66,17 @@ public final class WaitingRequests implements SmartLifecycle {
 
         @Override
         public <T> T join(CompletableFuture<T> answer) {
+            if (!answer.isDone()) {
+                checkThread();
+            }
             return answer.join();
+        }
+
+        /** The node's answer may need the very thread that would wait for it. */
+        private void checkThread() {
+            if (!connection.mayWait()) {
+                throw new IllegalStateException("a request must not wait on an event loop");
+            }
         }
 
         @Override
@@ -93,6 +103,7 @@ public final class WaitingRequests implements SmartLifecycle {
 
         @Override
         public <T> Waited<T> await(CompletableFuture<T> change) {
+            checkThread();
             connection.startWaiting();
             while (true) {
                 if (!open && !change.isDone()) { // also for streams whose news always come in time

@@ -107,6 +107,7 @@ public final class WatchedProtocol extends Http11NioProtocol {
 
         @Override
         public SocketState service(SocketWrapperBase<?> socket) throws IOException {
+            connection.servedBy(Optional.of(Thread.currentThread()));
             try {
                 return super.service(socket);
             } finally {

@@ -1,0 +1,274 @@
+package dev.synod.server.rest.http;
+
+import dev.synod.server.io.EventLoop;
+import dev.synod.server.rest.http.DirectRequests.Exchange;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the frequent requests on an event loop, usually that of the transport. One thread then reads a request, runs
+ * the node's turn, talks to the peers and writes the answer. The reasons are in decision 17.
+ *
+ * <p>It borrows a connection from Tomcat after such a request, and gives it back as soon as anything is unusual. So
+ * Tomcat's side alone refuses requests and deals with slow clients. A connection has one owner at a time, and only the
+ * owner reads, writes or closes it.
+ */
+final class RequestLoop {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequestLoop.class);
+
+    /** Further connections stay with Tomcat, whose threads can use other processors. */
+    private static final int MOST_CONNECTIONS = 256;
+
+    private static final Duration SWEEP_EVERY = Duration.ofMillis(100);
+
+    /** A connection without a whole request for so long goes back to Tomcat, which has the time limits. */
+    private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** A request that waits longer gets a thread, which notices if the instance stops or the client gives up. */
+    private static final long WAITING_NANOS = Duration.ofMillis(150).toNanos();
+
+    /** The most time for requests before the loop reads from the peers again. Threads do the rest. */
+    private static final long ROUND_NANOS = Duration.ofMillis(10).toNanos();
+
+    private final EventLoop loop;
+    private final DirectRequests direct;
+    private final Admission admission;
+    private final Consumer<NioSocketWrapper> giveBack;
+    private final int most;
+
+    /** Only the loop changes it. */
+    private final Map<NioSocketWrapper, Connection> connections = new ConcurrentHashMap<>();
+
+    private volatile boolean isClosed;
+    private boolean isSweeping;
+    private long spent;
+
+    /** @param giveBack lets Tomcat go on with a connection and with what its buffer has; must not block */
+    RequestLoop(EventLoop loop, DirectRequests direct, Admission admission, Consumer<NioSocketWrapper> giveBack) {
+        this.loop = loop;
+        this.direct = direct;
+        this.admission = admission;
+        this.giveBack = giveBack;
+        // Tomcat cannot close these to make room for new ones.
+        most = Math.min(MOST_CONNECTIONS, admission.limits().connections() / 4);
+    }
+
+    /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
+    boolean borrow(NioSocketWrapper socket) {
+        return hasRoomFor(socket) && loop.soon(() -> take(socket));
+    }
+
+    private boolean hasRoomFor(NioSocketWrapper socket) {
+        return !isClosed && (connections.size() < most || connections.containsKey(socket));
+    }
+
+    private void take(NioSocketWrapper socket) {
+        if (!hasRoomFor(socket)) {
+            giveBack.accept(socket);
+            return;
+        }
+        connections.computeIfAbsent(socket, Connection::new).listen();
+        sweepLater();
+    }
+
+    /** Gives all connections back, so that Tomcat can end them. */
+    void close() {
+        isClosed = true;
+        var swept = new CompletableFuture<Boolean>();
+        if (loop.soon(() -> {
+            sweep();
+            swept.complete(true);
+        })) {
+            swept.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+        }
+    }
+
+    private void sweepLater() {
+        if (!isSweeping && !connections.isEmpty()) {
+            isSweeping = true;
+            loop.after(SWEEP_EVERY, () -> {
+                isSweeping = false;
+                sweep();
+                sweepLater();
+            });
+        }
+    }
+
+    private void sweep() {
+        long now = System.nanoTime();
+        List.copyOf(connections.values()).forEach(connection -> connection.sweep(now));
+    }
+
+    /** Counts the time since {@code began}. A round ends when the loop has looked at all sockets again. */
+    private void spend(long began) {
+        long before = spent;
+        spent += System.nanoTime() - began;
+        if (before < ROUND_NANOS / 4 && spent >= ROUND_NANOS / 4) {
+            loop.after(Duration.ZERO, () -> spent = 0);
+        }
+    }
+
+    /** A connection that this loop has, or had a moment ago. Only the loop's thread uses it. */
+    private final class Connection implements EventLoop.Reader {
+
+        private final NioSocketWrapper socket;
+        private final Optional<EventLoop.Registration> registration;
+        private boolean isOwned;
+        private Optional<Exchange> running = Optional.empty();
+
+        /** When the last request began or ended. */
+        private long since;
+
+        private Connection(NioSocketWrapper socket) {
+            this.socket = socket;
+            registration = Optional.ofNullable(socket.getSocket().getIOChannel())
+                    .flatMap(channel -> loop.register(channel, this));
+        }
+
+        private void listen() {
+            since = System.nanoTime();
+            isOwned = true;
+            if (registration.filter(EventLoop.Registration::listen).isEmpty()) {
+                ended();
+            }
+        }
+
+        @Override
+        public void readable() {
+            if (running.isPresent() || spent >= ROUND_NANOS || !admission.isQuiet(0)) {
+                leave();
+            } else if (isOwned) {
+                work(this::read);
+            }
+        }
+
+        /** An exception must not reach the loop, which would pause. */
+        private void work(Work work) {
+            long began = System.nanoTime();
+            try {
+                work.run();
+            } catch (IOException gone) {
+                abort();
+            } catch (RuntimeException failed) {
+                LOG.error("closed a client's connection because of a defect", failed);
+                abort();
+            }
+            spend(began);
+        }
+
+        private void read() throws IOException {
+            var buffers = socket.getSocketBufferHandler();
+            buffers.configureReadBufferForWrite();
+            if (socket.getSocket().read(buffers.getReadBuffer()) < 0) {
+                leave();
+                return;
+            }
+            var frame = RequestFrame.of(buffers.getReadBuffer());
+            if (!frame.isReady()) {
+                return;
+            }
+            running = frame.request()
+                    .flatMap(direct::readDeferred)
+                    .flatMap(call -> direct.begin(call, socket, admission, Optional.empty()));
+            if (running.isEmpty()) {
+                leave();
+                return;
+            }
+            buffers.getReadBuffer().clear();
+            since = System.nanoTime();
+            goOn(running.get());
+        }
+
+        private void goOn(Exchange exchange) throws IOException {
+            var awaited = exchange.takeShortSteps();
+            if (awaited.isPresent()) {
+                var _ = awaited.get().whenComplete((_, _) -> loop.soon(() -> answered(exchange)));
+            } else if (exchange.endAtOnce()) {
+                running = Optional.empty();
+                since = System.nanoTime();
+            } else {
+                leave();
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // it may have moved to a thread, and another one may run by now
+        private void answered(Exchange exchange) {
+            if (running.orElse(null) != exchange) {
+                return;
+            }
+            if (spent >= ROUND_NANOS) {
+                leave();
+            } else {
+                work(() -> goOn(exchange));
+            }
+        }
+
+        /** Passes the connection to a thread that ends its request, or else to Tomcat. */
+        private void leave() {
+            if (!isOwned) {
+                return;
+            }
+            isOwned = false;
+            since = System.nanoTime();
+            registration.ifPresent(EventLoop.Registration::pause);
+            running.ifPresentOrElse(
+                    exchange -> Thread.startVirtualThread(() -> endInThread(exchange)), () -> giveBack.accept(socket));
+            running = Optional.empty();
+        }
+
+        private void endInThread(Exchange exchange) {
+            boolean isOpen = false;
+            try {
+                isOpen = exchange.end();
+            } finally {
+                if (!isOpen) {
+                    socket.close();
+                }
+            }
+            if (isOpen && !(socket.getSocketBufferHandler().isReadBufferEmpty() && borrow(socket))) {
+                giveBack.accept(socket);
+            }
+        }
+
+        private void sweep(long now) {
+            if (isClosed || (running.isEmpty() && (now - since > IDLE_NANOS || socket.isClosed()))) {
+                ended();
+            } else if (running.isPresent() && now - since > WAITING_NANOS) {
+                leave();
+            }
+        }
+
+        private void abort() {
+            forget();
+            socket.close();
+            leave(); // a request must give back what it has taken
+        }
+
+        @Override
+        public void ended() {
+            leave();
+            forget();
+        }
+
+        private void forget() {
+            connections.remove(socket, this);
+            registration.ifPresent(EventLoop.Registration::cancel);
+        }
+    }
+
+    private interface Work {
+
+        void run() throws IOException;
+    }
+}

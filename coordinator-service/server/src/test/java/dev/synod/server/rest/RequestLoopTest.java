@@ -1,0 +1,273 @@
+package dev.synod.server.rest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.name.Position;
+import dev.synod.node.Answer;
+import dev.synod.server.io.EventLoop;
+import dev.synod.server.rest.ScriptedCoordinator.Asked;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** Frequent requests need no thread of their own. All that could block the event loop gets one. */
+@RestDoorTest
+class RequestLoopTest {
+
+    private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
+
+    @Autowired
+    private Http http;
+
+    @Autowired
+    private ScriptedCoordinator coordinator;
+
+    @Autowired
+    private EventLoop loop;
+
+    private final String lock = "/v1/locks/" + Http.unique("lock");
+    private final Client client = new Client();
+
+    @BeforeEach
+    void connect() {
+        client.open();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        client.socket.close();
+        coordinator.forget();
+    }
+
+    @Test
+    void servesLocksEventsKeepAlivesAndReads() {
+        String session = http.session();
+        String event = "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":{}}";
+
+        assertThat(onTheLoop(request("PUT", lock + "/holds/a", of(session, "0s")))).contains(" 200 ", "\"held\"");
+        assertThat(onTheLoop(request("GET", lock, ""))).contains(" 200 ", session);
+        assertThat(onTheLoop(request("GET", lock + "/check?fencingToken=1", ""))).contains(" 412 ");
+        assertThat(onTheLoop(request("DELETE", lock + "/holds/a", ""))).contains(" 204 ");
+        assertThat(onTheLoop(request("POST", "/v1/sessions/" + session + "/keep-alive", ""))).contains(" 200 ");
+        assertThat(onTheLoop(request("POST", "/v1/topics/loop/events", event))).contains(" 201 ");
+    }
+
+    @Test
+    void leavesOtherRequestsToThreadsAndTakesTheConnectionAgain() {
+        assertThat(client.ask(request("GET", "/v1/locks?prefix=none", ""))).contains(" 200 ");
+        assertThat(coordinator.lastThread().isVirtual()).isTrue();
+        assertThat(client.ask(request("GET", lock + "?unknown=1", ""))).contains(" 400 ");
+
+        assertThat(onTheLoop(request("GET", lock, ""))).contains(" 200 ");
+    }
+
+    @Test
+    void doesNotWaitForAPosition() {
+        client.send("GET " + lock + " HTTP/1.1\r\nHost: localhost\r\nSynod-After: 1\r\n\r\n");
+
+        assertThat(client.answer()).contains(" 200 ");
+        assertThat(coordinator.lastThread().isVirtual()).isTrue();
+    }
+
+    @Test
+    void answersRequestsThatComeInPartsOrTogether() {
+        String whole = request("GET", lock, "");
+
+        client.send(whole.substring(0, 10));
+        awaitARound();
+        client.send(whole.substring(10));
+        assertThat(client.answer()).contains(" 200 ");
+
+        client.send(whole + request("GET", lock + "/check?fencingToken=1", ""));
+        assertThat(client.answer()).contains(" 200 ");
+        assertThat(client.answer()).contains(" 412 ");
+    }
+
+    @Test
+    void keepsTheOrderIfARequestComesWhileAnotherWaits() {
+        var late = new CompletableFuture<Answer<?>>();
+        coordinator.answerNext(Asked.READ, late);
+        int before = coordinator.asked();
+        client.send(request("GET", lock, ""));
+        Eventually.await("the first request waits", () -> coordinator.asked() > before);
+        client.send(request("GET", lock + "/check?fencingToken=1", ""));
+        awaitARound();
+
+        late.complete(new Answer.NoQuorum<>());
+
+        assertThat(client.answer()).contains(" 503 ");
+        assertThat(client.answer()).contains(" 412 ");
+    }
+
+    @Test
+    void passesALockOn() {
+        String first = http.session();
+        http.put(lock + "/holds/a", of(first, "0s")).is(200);
+        int before = coordinator.awaited();
+        client.send(request("PUT", lock + "/holds/b", of(http.session(), "30s")));
+        Eventually.await("it waits", () -> coordinator.awaited() > before);
+
+        http.delete(lock + "/holds/a").is(204);
+
+        assertThat(client.answer()).contains(" 200 ", "\"held\"");
+    }
+
+    @Test
+    void endsAWaitWhoseTimeIsOver() {
+        http.put(lock + "/holds/a", of(http.session(), "0s")).is(200);
+
+        assertThat(client.ask(request("PUT", lock + "/holds/b", of(http.session(), "20ms"))))
+                .contains(" 409 ", "lock-unavailable");
+        http.get(lock + "/holds/b").is(404);
+    }
+
+    @Test
+    void takesAClientThatHasGoneOutOfTheQueue() throws IOException {
+        http.put(lock + "/holds/a", of(http.session(), "0s")).is(200);
+        int before = coordinator.awaited();
+        client.send(request("PUT", lock + "/holds/b", of(http.session(), "60s")));
+        Eventually.await("it waits", () -> coordinator.awaited() > before);
+
+        client.socket.close();
+
+        Eventually.await("it has left", () -> http.get(lock + "/holds/b").response().statusCode() == 404);
+    }
+
+    @Test
+    void answersADefectAndKeepsTheConnection() {
+        coordinator.answerNext(Asked.READ, new Answer.Done<>("not a lock", new Position(1)));
+
+        assertThat(client.ask(request("GET", lock, ""))).contains(" 500 ");
+        assertThat(client.ask(request("GET", lock, ""))).contains(" 200 ");
+    }
+
+    /** Each request is sent when the node has the one before, until the system's buffers have no room for answers. */
+    @Test
+    void doesNotWaitForAClientThatDoesNotRead() {
+        String session = http.session();
+        for (int hold = 0; hold < 15; hold++) {
+            String body = "{\"session\":\"" + session + "\",\"mode\":\"shared\"}";
+            http.put(lock + "/holds/" + "h".repeat(100) + hold, body).is(200);
+        }
+        int sent = 0;
+        for (boolean isRead = true; isRead; sent++) {
+            assertThat(sent).as("requests whose answers were all taken").isLessThan(20_000);
+            int before = coordinator.asked();
+            client.send(request("GET", lock + "?consistency=local", ""));
+            awaitARound();
+            isRead = coordinator.asked() > before || isAskedSoon(before);
+        }
+
+        awaitARound();
+        var answers = new ArrayList<String>();
+        while (answers.size() < sent) {
+            answers.add(client.answer());
+        }
+        assertThat(answers).allMatch(answer -> answer.startsWith("HTTP/1.1 200 ") && answer.endsWith("[]}"));
+    }
+
+    /** On a busy machine, a thread may take a request. A wrong no only ends the test's first part early. */
+    private boolean isAskedSoon(int before) {
+        long end = System.nanoTime() + Duration.ofMillis(300).toNanos();
+        Eventually.await("an end", () -> coordinator.asked() > before || System.nanoTime() - end > 0);
+        return coordinator.asked() > before;
+    }
+
+    /** Repeats a request until the loop has begun it; on a busy machine, it leaves some to threads. */
+    private String onTheLoop(String request) {
+        var answers = new ArrayList<String>();
+        Eventually.await(
+                "the loop serves " + request,
+                () -> answers.add(client.ask(request)) && !coordinator.lastThread().isVirtual());
+        return answers.getLast();
+    }
+
+    /** Fails if the loop is blocked. */
+    private void awaitARound() {
+        var done = new CompletableFuture<Boolean>();
+        loop.soon(() -> loop.after(Duration.ZERO, () -> done.complete(true)));
+        done.orTimeout(10, TimeUnit.SECONDS).join();
+    }
+
+    private static String of(String session, String wait) {
+        return "{\"session\":\"" + session + "\",\"wait\":\"" + wait + "\"}";
+    }
+
+    private static String request(String method, String path, String body) {
+        return method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
+                + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+    }
+
+    /** One connection, which the loop has borrowed. */
+    private final class Client {
+
+        private final Socket socket = new Socket();
+
+        void open() {
+            try {
+                socket.setReceiveBufferSize(4 << 10);
+                socket.connect(new InetSocketAddress("localhost", http.port()));
+                socket.setSoTimeout(20_000);
+                socket.setTcpNoDelay(true);
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+            onTheLoop(request("GET", lock, ""));
+        }
+
+        String ask(String request) {
+            send(request);
+            return answer();
+        }
+
+        void send(String text) {
+            try {
+                socket.getOutputStream().write(text.getBytes(ISO_8859_1));
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+
+        String answer() {
+            var head = new StringBuilder(upTo("\r\n\r\n"));
+            var length = LENGTH.matcher(head);
+            if (head.indexOf("chunked") < 0) {
+                return head + read(length.find() ? Integer.parseInt(length.group(1)) : 0);
+            }
+            for (int size = 1; size > 0; upTo("\r\n")) {
+                size = Integer.parseInt(upTo("\r\n").strip(), 16);
+                head.append(read(size));
+            }
+            return head.toString();
+        }
+
+        private String upTo(String end) {
+            var text = new StringBuilder();
+            while (text.indexOf(end) < 0) {
+                text.append(read(1));
+            }
+            return text.toString();
+        }
+
+        private String read(int bytes) {
+            try {
+                byte[] read = socket.getInputStream().readNBytes(bytes);
+                assertThat(read.length).as("bytes before the end of the connection").isEqualTo(bytes);
+                return new String(read, ISO_8859_1);
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+    }
+}
