@@ -238,6 +238,17 @@ class LauncherTest {
         assertThat(synod(jdk, "server").said()).contains("started ").doesNotContain("Tier2ProfileDelayFactor");
     }
 
+    /** Elsewhere, the JVM would warn or not start. */
+    @Test
+    void asksForLargePagesOnlyIfTheSystemOffersThem() throws IOException, InterruptedException {
+        var setting = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        boolean isOffered = Files.exists(setting) && Files.readAllLines(setting).getFirst().contains("[madvise]");
+
+        var said = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "server").said();
+
+        assertThat(said.contains("-XX:+UseTransparentHugePages")).as(said).isEqualTo(isOffered);
+    }
+
     @Test
     void readsTheVersionOfAJdkFromItsFileAndDoesNotStartIt() throws IOException, InterruptedException {
         var run = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "status");
