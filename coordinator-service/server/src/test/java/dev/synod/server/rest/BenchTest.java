@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,13 +62,17 @@ class BenchTest {
 
     @Test
     void measuresEachWorkloadAndLeavesNothingBehind() throws IOException, InterruptedException {
-        int exitCode = bench("--for=500ms", "--warm-up=0s", "--clients=4", "--output=json").waitFor();
+        var plot = directory.resolve("plot.md");
+        int exitCode = bench("--for=500ms", "--warm-up=0s", "--clients=4", "--output=json", "--plot=" + plot).waitFor();
 
         assertThat(exitCode).as(Files.readString(directory.resolve("err"))).isZero();
         var workloads = JsonMapper.shared().readTree(Files.readString(directory.resolve("out"))).path("workloads");
         assertThat(workloads.valueStream().map(result -> result.path("workload").asString()))
                 .containsExactly("locks", "contended", "writes", "reads", "local-reads");
         assertThat(workloads).allSatisfy(BenchTest::isPlausible);
+        double locks = workloads.path(0).path("most").path("perSecond").asDouble();
+        assertThat(Files.readString(plot))
+                .contains(String.format(Locale.ROOT, "bar [%.2f, ", locks), "title \"local-reads, ");
         assertThat(List.of(count("sessions"), count("locks"), count("topics")))
                 .as(Files.readString(directory.resolve("err")))
                 .containsOnly(0);

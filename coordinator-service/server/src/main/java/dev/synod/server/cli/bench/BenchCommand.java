@@ -7,6 +7,8 @@ import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.StopSignal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -98,6 +100,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "requests per second of the steady load (default: 70 %% of the highest rate)")
     private Optional<Integer> rate = Optional.empty();
 
+    @Option(names = "--plot", paramLabel = "FILE", description = "also writes charts to this Markdown file")
+    private Optional<Path> plot = Optional.empty();
+
     @Mixin
     private OutputOptions output = new OutputOptions();
 
@@ -110,6 +115,7 @@ public final class BenchCommand implements Callable<Integer> {
         check(rate.orElse(1) >= 1 && rate.orElse(1) <= 1_000_000, "--rate must be from 1 to 1000000");
         check(lasts.isPositive() && lasts.compareTo(LONGEST) <= 0, "--for must be more than 0s and at most 1h");
         check(!warmUp.isNegative() && warmUp.compareTo(LONGEST) <= 0, "--warm-up must be at most 1h");
+        check(plot.map(BenchCommand::isWritable).orElse(true), "--plot must be a file in a folder that you may write");
         output.check();
         var wanted = wanted();
         var instances = cluster.instances();
@@ -120,6 +126,14 @@ public final class BenchCommand implements Callable<Integer> {
         if (!holds) {
             throw new ParameterException(spec.commandLine(), otherwise);
         }
+    }
+
+    private static boolean isWritable(Path file) {
+        var folder = file.toAbsolutePath().getParent();
+        return folder != null
+                && Files.isDirectory(folder)
+                && !Files.isDirectory(file)
+                && Files.isWritable(Files.exists(file) ? file : folder);
     }
 
     private List<Workload> wanted() {
@@ -154,7 +168,8 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private int measure(List<Workload> wanted, BenchClients group, InstanceClient first) throws InterruptedException {
+    private int measure(List<Workload> wanted, BenchClients group, InstanceClient first)
+            throws InterruptedException, IOException {
         boolean isTable = !output.isJson();
         var before = CommandTimes.of(first);
         var results = new ArrayList<WorkloadResult>();
@@ -167,6 +182,9 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var inside = CommandTimes.of(first).since(before);
         print(isTable ? explain(inside, first) : json(results, inside) + "\n");
+        if (plot.isPresent()) {
+            Files.writeString(plot.get(), Plots.of(results, clients));
+        }
         return results.stream().allMatch(result -> result.most().succeeded() > 0) ? 0 : ExitCode.FAILED;
     }
 
