@@ -92,7 +92,7 @@ final class CommandBatches {
     private boolean onlyQueues(EncodedCommand command) {
         return command.acquire()
                 .filter(asked -> asked.waiting() instanceof Waiting.AtMost(var wait) && wait.compareTo(longWait) >= 0)
-                .filter(asked -> state.whole().isAwaited(asked.lock()))
+                .filter(asked -> state.whole().isAwaited(asked.lock(), asked.hold()))
                 .isPresent();
     }
 }

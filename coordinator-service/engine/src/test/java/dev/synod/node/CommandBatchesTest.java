@@ -99,6 +99,12 @@ class CommandBatchesTest {
         assertThat(acquire(follower, "c", Duration.ofMillis(100))).isDone();
     }
 
+    /** Its client has lost the answer, and nobody else will release the lock. */
+    @Test
+    void theHoldersRepeatedRequestIsNotPostponed() {
+        assertThat(acquire(follower, "a", LONG)).isDone();
+    }
+
     @Test
     void theFirstInAQueueIsNotPostponed() {
         var unused = release(president, "a");

@@ -259,9 +259,10 @@ public final class CoordinationState {
         return locks.findOrNew(name).seen();
     }
 
-    /** Returns whether a hold waits for the lock. */
-    public boolean isAwaited(LockName name) {
-        return locks.find(name).filter(lock -> !lock.queue().isEmpty()).isPresent();
+    /** Returns whether holds wait for the lock, and the lock has no hold of this name. */
+    public boolean isAwaited(LockName name, HoldName without) {
+        return locks.find(name).filter(lock -> !lock.queue().isEmpty()).isPresent()
+                && locks.find(new HoldKey(name, without)).isEmpty();
     }
 
     /** Returns a hold of one lock. A part of a hold of several locks is not found. */
