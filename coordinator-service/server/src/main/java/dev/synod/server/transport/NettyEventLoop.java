@@ -1,6 +1,5 @@
 package dev.synod.server.transport;
 
-import dev.synod.server.io.EventLoop;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoRegistration;
@@ -17,7 +16,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** An event loop of Netty: that of the {@link TcpTransport}, or one for a node without peers. */
-public final class NettyEventLoop implements EventLoop, AutoCloseable {
+public final class NettyEventLoop implements AutoCloseable {
 
     private final IoEventLoop loop;
     private final Runnable end;
@@ -35,7 +34,7 @@ public final class NettyEventLoop implements EventLoop, AutoCloseable {
         end = () -> loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 
-    @Override
+    /** Returns false if the loop has ended. */
     public boolean soon(Runnable work) {
         try {
             loop.execute(work);
@@ -45,7 +44,7 @@ public final class NettyEventLoop implements EventLoop, AutoCloseable {
         }
     }
 
-    @Override
+    /** Runs the work after a delay, and not before the loop has looked at all sockets again. */
     public void after(Duration delay, Runnable work) {
         try {
             var _ = loop.schedule(work, delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -54,9 +53,13 @@ public final class NettyEventLoop implements EventLoop, AutoCloseable {
         }
     }
 
-    @Override
-    public Optional<Registration> register(SelectableChannel socket, Reader reader) {
-        return Optional.ofNullable(loop.register(new Handle(socket, reader)).getNow()).map(Registered::new);
+    /**
+     * Adds a socket; empty if it is closed. Call this in the loop's thread.
+     *
+     * @param ended runs if the loop drops the socket, because one of the two has ended
+     */
+    public Optional<Registration> register(SelectableChannel socket, Runnable readable, Runnable ended) {
+        return Optional.ofNullable(loop.register(new Handle(socket, readable, ended)).getNow()).map(Registration::new);
     }
 
     @Override
@@ -64,27 +67,34 @@ public final class NettyEventLoop implements EventLoop, AutoCloseable {
         end.run();
     }
 
-    private record Handle(SelectableChannel selectableChannel, Reader reader) implements NioIoHandle {
+    private record Handle(SelectableChannel selectableChannel, Runnable readable, Runnable ended)
+            implements NioIoHandle {
 
         @Override
         public void handle(IoRegistration registration, IoEvent event) {
-            reader.readable();
+            readable.run();
         }
 
         @Override
         public void close() {
-            reader.ended();
+            ended.run();
         }
     }
 
-    private record Registered(IoRegistration registration) implements Registration {
+    /** A socket in the loop. It is paused at first. */
+    public static final class Registration {
 
-        @Override
+        private final IoRegistration registration;
+
+        private Registration(IoRegistration registration) {
+            this.registration = registration;
+        }
+
+        /** Returns false if the socket is closed. */
         public boolean listen() {
             return select(NioIoOps.READ);
         }
 
-        @Override
         public void pause() {
             select(NioIoOps.NONE);
         }
@@ -97,7 +107,6 @@ public final class NettyEventLoop implements EventLoop, AutoCloseable {
             }
         }
 
-        @Override
         public void cancel() {
             registration.cancel();
         }

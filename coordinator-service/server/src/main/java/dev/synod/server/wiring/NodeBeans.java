@@ -76,8 +76,8 @@ class NodeBeans {
     }
 
     @Bean
-    NettyEventLoop eventLoop(PeerTransport peers) {
-        return peers.eventLoop().orElseGet(NettyEventLoop::new);
+    TransportEventLoop eventLoop(PeerTransport peers) {
+        return new TransportEventLoop(peers.eventLoop().orElseGet(NettyEventLoop::new));
     }
 
     @Bean

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.Position;
 import dev.synod.node.Answer;
-import dev.synod.server.io.EventLoop;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
+import dev.synod.server.rest.http.EventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -150,6 +150,16 @@ class RequestLoopTest {
 
         assertThat(client.ask(request("GET", lock, ""))).contains(" 500 ");
         assertThat(client.ask(request("GET", lock, ""))).contains(" 200 ");
+    }
+
+    /** Jackson fills short names with this byte, and checks only names that it does not know yet. */
+    @Test
+    void refusesAnInvalidByteInANameThatAnotherRequestHad() {
+        String body = of(http.session(), "0s");
+        assertThat(client.ask(request("PUT", lock + "/holds/a", body))).contains(" 200 ");
+
+        assertThat(client.ask(request("PUT", lock + "/holds/a", body.replace("session", "sess\u00ffion"))))
+                .contains(" 400 ");
     }
 
     /** Each request is sent when the node has the one before, until the system's buffers have no room for answers. */

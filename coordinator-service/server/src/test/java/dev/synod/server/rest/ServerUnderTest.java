@@ -11,6 +11,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.wiring.MachineClock;
+import dev.synod.server.wiring.TransportEventLoop;
 import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -68,8 +69,8 @@ class ServerUnderTest {
     }
 
     @Bean
-    NettyEventLoop eventLoop() {
-        return new NettyEventLoop();
+    TransportEventLoop eventLoop() {
+        return new TransportEventLoop(new NettyEventLoop());
     }
 
     @Bean

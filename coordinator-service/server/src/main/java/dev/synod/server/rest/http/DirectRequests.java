@@ -1,6 +1,5 @@
 package dev.synod.server.rest.http;
 
-import dev.synod.server.io.EventLoop;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.http.EndpointTable.Endpoint;
 import dev.synod.service.Deferred;
@@ -77,13 +76,19 @@ public final class DirectRequests {
 
     /** As {@link #read}; also empty if an event loop cannot answer the request. */
     Optional<Call> readDeferred(DirectRequest request) {
-        boolean mayWait = request.getHeader(RequestContexts.SYNOD_AFTER) != null;
-        return mayWait ? Optional.empty() : read(request, this::isDeferred);
+        return read(request, endpoint -> isDeferred(request, endpoint));
     }
 
-    /** Whether an event loop can call the endpoint. A span belongs to the thread that began it. */
-    boolean isDeferred(Endpoint endpoint) {
-        return endpoint.isDeferred() && tracing.equals(Tracing.OFF);
+    /** Whether an event loop can answer such a request. */
+    boolean isDeferred(Call call) {
+        return isDeferred(call.request(), call.endpoint());
+    }
+
+    /** The rules wait for a position before the endpoint is called. A span belongs to the thread that began it. */
+    private boolean isDeferred(DirectRequest request, Endpoint endpoint) {
+        return endpoint.isDeferred()
+                && request.getHeader(RequestContexts.SYNOD_AFTER) == null
+                && tracing.equals(Tracing.OFF);
     }
 
     private Optional<Call> read(DirectRequest request, Predicate<Endpoint> wanted) {

@@ -63,7 +63,9 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         public void disconnect() {
             if (socket.getLock().tryLock()) {
                 try {
-                    socket.close();
+                    if (socket.getCurrentProcessor() != null) { // else the request has ended meanwhile
+                        socket.close();
+                    }
                 } finally {
                     socket.getLock().unlock();
                 }
@@ -222,14 +224,18 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return Next.CLOSED;
             }
             if (socket.getSocketBufferHandler().isReadBufferEmpty()) {
-                boolean isFrequent = direct.get().orElseThrow().isDeferred(call.get().endpoint());
+                boolean isFrequent = direct.get().orElseThrow().isDeferred(call.get());
                 return isFrequent && loop().borrow(socket) ? Next.SENDING : awaitNext(socket);
             }
         }
     }
 
     /** Created at the first frequent request: the port for health and metrics has none. */
-    private synchronized RequestLoop loop() {
+    private RequestLoop loop() {
+        return loop.orElseGet(this::createLoop);
+    }
+
+    private synchronized RequestLoop createLoop() {
         if (loop.isEmpty()) {
             var answering = direct.get().orElseThrow();
             loop = Optional.of(new RequestLoop(answering.loop(), answering, admission.orElseThrow(), this::takeBack));

@@ -65,8 +65,9 @@ final class LimitedEndpoint extends NioEndpoint {
     private List<Ranked> ranked() {
         var idle = new ArrayList<Idle>();
         for (var socket : connections.values()) {
-            if (socket instanceof NioSocketWrapper nio && nio.interestOpsHas(SelectionKey.OP_READ)) {
-                idle.add(new Idle(socket, network(socket), nio.getLastRead() + nio.getReadTimeout()));
+            if (isIdle(socket)) {
+                long lastRead = ((NioSocketWrapper) socket).getLastRead();
+                idle.add(new Idle(socket, network(socket), lastRead + socket.getReadTimeout()));
             }
         }
         idle.sort(Comparator.comparingLong(each -> -each.closesAt()));
@@ -91,11 +92,17 @@ final class LimitedEndpoint extends NioEndpoint {
         return bytes.length > NETWORK_BYTES ? ByteBuffer.wrap(bytes, 0, NETWORK_BYTES) : address;
     }
 
-    /** Closes a connection, unless a thread has begun to read from it. */
+    private static boolean isIdle(SocketWrapperBase<NioChannel> socket) {
+        return socket instanceof NioSocketWrapper nio && nio.interestOpsHas(SelectionKey.OP_READ);
+    }
+
+    /** Closes a connection, unless a thread has begun to read from it, or the {@link RequestLoop} has it by now. */
     private static void close(SocketWrapperBase<NioChannel> socket) {
         if (socket.getLock().tryLock()) {
             try {
-                socket.close();
+                if (isIdle(socket)) {
+                    socket.close();
+                }
             } finally {
                 socket.getLock().unlock();
             }

@@ -1,6 +1,5 @@
 package dev.synod.server.rest.http;
 
-import dev.synod.server.io.EventLoop;
 import dev.synod.server.rest.http.DirectRequests.Exchange;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,7 +65,7 @@ final class RequestLoop {
 
     /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
     boolean borrow(NioSocketWrapper socket) {
-        return hasRoomFor(socket) && loop.soon(() -> take(socket));
+        return hasRoomFor(socket) && admission.isQuiet(0) && loop.soon(() -> take(socket));
     }
 
     private boolean hasRoomFor(NioSocketWrapper socket) {
@@ -139,7 +138,7 @@ final class RequestLoop {
         private void listen() {
             since = System.nanoTime();
             isOwned = true;
-            if (registration.filter(EventLoop.Registration::listen).isEmpty()) {
+            if (registration.filter(added -> added.listen().getAsBoolean()).isEmpty()) {
                 ended();
             }
         }
@@ -160,7 +159,7 @@ final class RequestLoop {
                 work.run();
             } catch (IOException gone) {
                 abort();
-            } catch (RuntimeException failed) {
+            } catch (RuntimeException | Error failed) {
                 LOG.error("closed a client's connection because of a defect", failed);
                 abort();
             }
@@ -221,7 +220,7 @@ final class RequestLoop {
             }
             isOwned = false;
             since = System.nanoTime();
-            registration.ifPresent(EventLoop.Registration::pause);
+            registration.ifPresent(added -> added.pause().run());
             running.ifPresentOrElse(
                     exchange -> Thread.startVirtualThread(() -> endInThread(exchange)), () -> giveBack.accept(socket));
             running = Optional.empty();
@@ -229,12 +228,14 @@ final class RequestLoop {
 
         private void endInThread(Exchange exchange) {
             boolean isOpen = false;
+            socket.getLock().lock(); // as Tomcat's threads do, so that its time limits cannot close it meanwhile
             try {
                 isOpen = exchange.end();
             } finally {
                 if (!isOpen) {
                     socket.close();
                 }
+                socket.getLock().unlock();
             }
             if (isOpen && !(socket.getSocketBufferHandler().isReadBufferEmpty() && borrow(socket))) {
                 giveBack.accept(socket);
@@ -263,7 +264,7 @@ final class RequestLoop {
 
         private void forget() {
             connections.remove(socket, this);
-            registration.ifPresent(EventLoop.Registration::cancel);
+            registration.ifPresent(added -> added.cancel().run());
         }
     }
 

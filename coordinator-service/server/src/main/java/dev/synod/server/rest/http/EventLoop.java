@@ -1,8 +1,9 @@
-package dev.synod.server.io;
+package dev.synod.server.rest.http;
 
 import java.nio.channels.SelectableChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** A thread that waits for many sockets. Its work must neither block nor throw: it may also serve the peers. */
 public interface EventLoop {
@@ -26,15 +27,11 @@ public interface EventLoop {
         void ended();
     }
 
-    /** A socket in the loop. Only the loop's thread may use it, and others may close the socket only when paused. */
-    interface Registration {
-
-        /** Waits for bytes from now on; false if the socket is closed. */
-        boolean listen();
-
-        void pause();
-
-        /** Removes the socket from the loop, and leaves it open. */
-        void cancel();
-    }
+    /**
+     * A socket in the loop. Only the loop's thread may use it, and others may close the socket only when it is paused.
+     *
+     * @param listen waits for bytes from now on; false if the socket is closed
+     * @param cancel removes the socket from the loop, and leaves it open
+     */
+    record Registration(BooleanSupplier listen, Runnable pause, Runnable cancel) {}
 }
