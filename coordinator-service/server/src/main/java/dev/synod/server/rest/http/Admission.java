@@ -3,11 +3,13 @@ package dev.synod.server.rest.http;
 import com.netflix.concurrency.limits.limit.AIMDLimit;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.tomcat.util.net.SocketWrapperBase;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -89,10 +91,16 @@ public final class Admission {
         return places.taken() + coming >= most(priority) && !places.makeRoom();
     }
 
-    /** Returns the whole answer to a refused request, and counts it. */
-    byte[] refusal() {
+    /** Refuses the request in the socket's buffer. Returns false if the client has gone, or reads no answers. */
+    boolean refuse(SocketWrapperBase<?> socket) {
         refused.increment();
-        return refusal;
+        socket.getSocketBufferHandler().getReadBuffer().clear();
+        try {
+            socket.write(false, refusal, 0, refusal.length);
+            return !socket.flush(false);
+        } catch (IOException gone) {
+            return false;
+        }
     }
 
     /** Notes how long a request took, if it did not wait for a change. */

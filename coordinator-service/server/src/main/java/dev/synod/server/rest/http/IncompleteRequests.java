@@ -262,7 +262,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 .orElseThrow()
                 .begin(call, socket, admission.orElseThrow(), Optional.of(Thread.currentThread()))
                 .map(DirectRequests.Exchange::end)
-                .orElseGet(() -> write(admission.orElseThrow().refusal(), socket));
+                .orElseGet(() -> admission.orElseThrow().refuse(socket));
     }
 
     /** Waits until the requests that Tomcat does not know of are answered. */
@@ -315,23 +315,10 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         boolean isRefused = admission
                 .filter(rules -> !rules.isQuiet(before) && rules.refuses(request.priority(), before))
                 .isPresent();
-        if (isRefused) {
-            socket.getSocketBufferHandler().getReadBuffer().clear();
-            if (!write(admission.orElseThrow().refusal(), socket)) {
-                socket.close();
-            }
+        if (isRefused && !admission.orElseThrow().refuse(socket)) {
+            socket.close();
         }
         return isRefused;
-    }
-
-    /** Returns false if the client has gone, or does not read its answers. */
-    private static boolean write(byte[] answer, NioSocketWrapper socket) {
-        try {
-            socket.write(false, answer, 0, answer.length);
-            return !socket.flush(false);
-        } catch (IOException gone) {
-            return false;
-        }
     }
 
     private Next awaitNext(NioSocketWrapper socket) {

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
  * the node's turn, talks to the peers and writes the answer. The reasons are in decision 17.
  *
  * <p>It borrows a connection from Tomcat after such a request, and gives it back as soon as anything is unusual. So
- * Tomcat's side alone refuses requests and deals with slow clients. A connection has one owner at a time, and only the
- * owner reads, writes or closes it.
+ * Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a time, and only
+ * the owner reads, writes or closes it.
  */
 final class RequestLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestLoop.class);
 
     /** Further connections stay with Tomcat, whose threads can use other processors. */
-    private static final int MOST_CONNECTIONS = 256;
+    private static final int MOST_CONNECTIONS = 1_024;
 
     private static final Duration SWEEP_EVERY = Duration.ofMillis(100);
 
@@ -38,7 +38,7 @@ final class RequestLoop {
     private static final long WAITING_NANOS = Duration.ofMillis(150).toNanos();
 
     /** The most time for requests before the loop reads from the peers again. Threads do the rest. */
-    private static final long ROUND_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long ROUND_NANOS = Duration.ofMillis(25).toNanos();
 
     private final EventLoop loop;
     private final DirectRequests direct;
@@ -65,7 +65,7 @@ final class RequestLoop {
 
     /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
     boolean borrow(NioSocketWrapper socket) {
-        return hasRoomFor(socket) && admission.isQuiet(0) && loop.soon(() -> take(socket));
+        return hasRoomFor(socket) && loop.soon(() -> take(socket));
     }
 
     private boolean hasRoomFor(NioSocketWrapper socket) {
@@ -145,7 +145,7 @@ final class RequestLoop {
 
         @Override
         public void readable() {
-            if (running.isPresent() || spent >= ROUND_NANOS || !admission.isQuiet(0)) {
+            if (running.isPresent() || spent >= ROUND_NANOS) {
                 leave();
             } else if (isOwned) {
                 work(this::read);
@@ -177,8 +177,15 @@ final class RequestLoop {
             if (!frame.isReady()) {
                 return;
             }
-            running = frame.request()
-                    .flatMap(direct::readDeferred)
+            var request = frame.request();
+            if (request.filter(asked -> admission.refuses(asked.priority(), 0)).isPresent()) {
+                since = System.nanoTime();
+                if (!admission.refuse(socket)) {
+                    abort();
+                }
+                return;
+            }
+            running = request.flatMap(direct::readDeferred)
                     .flatMap(call -> direct.begin(call, socket, admission, Optional.empty()));
             if (running.isEmpty()) {
                 leave();
