@@ -24,6 +24,10 @@ public final class CrashPoint implements Hazard {
             this.mark = mark;
         }
 
+        boolean isOfSnapshot() {
+            return compareTo(BEFORE_KEEP) >= 0;
+        }
+
         Mark mark() {
             return mark;
         }

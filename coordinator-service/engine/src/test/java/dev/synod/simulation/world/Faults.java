@@ -145,8 +145,11 @@ public final class Faults implements Trouble {
     private CrashPoint.Aim aim() {
         List<Class<? extends Persist>> kinds =
                 List.of(Persist.class, Persist.class, Promised.class, Voted.class, Learned.class, KnownChosen.class);
-        return new CrashPoint.Aim(
-                chance.pick(CrashPoint.Place.values()), chance.pick(kinds), (int) chance.between(1, 4));
+        var place = chance.pick(CrashPoint.Place.values());
+        var kind = chance.pick(kinds);
+        int count = (int) chance.between(1, 4);
+        // A life seldom has several snapshots.
+        return new CrashPoint.Aim(place, kind, place.isOfSnapshot() ? 1 : count);
     }
 
     private void handOver(Machine machine) {
