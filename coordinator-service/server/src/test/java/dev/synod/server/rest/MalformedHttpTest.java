@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,41 @@ class MalformedHttpTest {
         assertThat(answer(CHUNKED + chunk.repeat(20) + "0\r\n\r\n"))
                 .startsWith("HTTP/1.1 413")
                 .contains("urn:synod:error:too-large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET /v1/locks/a HTTP/2.0\r\nHost: x\r\n\r\n",
+                "GET /v1/locks/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: gzip\r\n\r\n"
+            })
+    void isWhatOnlyOtherServersSupport(String request) throws IOException {
+        assertThat(answer(request)).matches("(?s)HTTP/1.1 50[15].*urn:synod:error:invalid-request.*");
+    }
+
+    /** Tomcat serves each request that asks to close its connection, and the others if they are unusual. */
+    @Test
+    void isRefusedAlikeWhoeverReadsTheRequest() throws IOException {
+        String usual = "|GET |/v1/locks/a|?|consistency=local| HTTP/1.1|\r\nConnection: %s\r\n"
+                + "Host: |localhost|:7171|\r\n|Some|: |thing|\r\n|\r\n";
+        var requests = new ArrayList<String>();
+        for (int at = usual.indexOf('|'); at >= 0; at = usual.indexOf('|', at + 1)) {
+            for (char odd : "\0\t\013\r\037 \"&(-.9:;=@[_a\177\377".toCharArray()) {
+                requests.add(usual.substring(0, at) + odd + usual.substring(at));
+            }
+        }
+        for (var more : List.of("Expect: a", "Accept: */*\r\nAccept: ;;", ": a", "X: x\r\n".repeat(150) + "X: x")) {
+            requests.add(usual.replace("|Some|: |thing|", more));
+        }
+
+        assertThat(requests).allSatisfy(marked -> {
+            String request = marked.replace("|", "");
+            assertThat(status(request.formatted("keep-alive"))).isEqualTo(status(request.formatted("close")));
+        });
+    }
+
+    private String status(String request) throws IOException {
+        return answer(request).lines().findFirst().orElse("no answer");
     }
 
     private String answer(String request) throws IOException {

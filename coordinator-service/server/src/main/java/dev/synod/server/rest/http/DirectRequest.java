@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import org.apache.tomcat.util.http.parser.Host;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,11 @@ final class DirectRequest extends HttpServletRequestWrapper {
 
     /** Other characters of a target have a meaning that only Tomcat decides. */
     private static final String PLAIN = "-._~!$'()*,:@/";
+
+    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
+
+    /** Nearly all requests name the same host, so it is checked only once. */
+    private static volatile @Nullable String lastHost;
 
     private record Field(String name, String value) {}
 
@@ -65,21 +72,29 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return known;
     }
 
-    /** Whether everybody reads the request in the same way: no encoded characters, one host, visible headers. */
+    /** Whether everybody reads the request in the same way: no encoded characters, a host, no header twice. */
     boolean isPlain() {
-        int hosts = 0;
-        for (var field : fields()) {
-            hosts += field.name().equalsIgnoreCase("Host") ? 1 : 0;
-            if (!isEach(field.value(), c -> c >= ' ' && c < 0x7f)) {
-                return false;
+        var all = fields();
+        for (int i = 1; i < all.size(); i++) {
+            for (int earlier = 0; earlier < i; earlier++) {
+                if (all.get(i).name().equalsIgnoreCase(all.get(earlier).name())) {
+                    return false;
+                }
             }
         }
-        return hosts == 1
-                && isHost(getServerName())
+        return isHost(getHeader("Host"))
                 && isEach(path, DirectRequest::isPlain)
                 && !path.contains("//")
                 && !path.contains("/.")
-                && (query == null || isEach(query, c -> c == '=' || c == '&' || isPlain(c)));
+                && (query == null || isQuery(query));
+    }
+
+    /** Tomcat ignores or refuses a parameter without a name. */
+    private static boolean isQuery(String query) {
+        return isEach(query, c -> c == '=' || c == '&' || isPlain(c))
+                && (query.isEmpty() || isLetterOrDigit(query.charAt(0)))
+                && !query.contains("&&")
+                && !query.contains("&=");
     }
 
     private static boolean isEach(String text, IntPredicate right) {
@@ -91,8 +106,21 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return true;
     }
 
-    private static boolean isHost(String name) {
-        return !name.isEmpty() && isEach(name, c -> isLetterOrDigit(c) || c == '.' || c == '-' || c == '_');
+    /** As {@link WatchedProtocol} decides it, but without addresses of IPv6. */
+    private static boolean isHost(@Nullable String host) {
+        if (host == null || host.equals(lastHost)) {
+            return host != null;
+        }
+        if (!HOST.matcher(host).matches()) {
+            return false;
+        }
+        try {
+            Host.parse(host.replace('_', 'x'));
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+        lastHost = host;
+        return true;
     }
 
     private static boolean isPlain(int c) {

@@ -110,6 +110,8 @@ public final class ProblemExceptionHandler {
             case 413 -> BodyLimit.problem();
             case 414 -> withStatus(status, invalid("path", "is too long"));
             case 431 -> withStatus(status, invalid("headers", "are too many, or too large together"));
+            case 501 -> withStatus(status, invalid("request", "must have no Transfer-Encoding other than chunked"));
+            case 505 -> withStatus(status, invalid("request", "must be HTTP/1.1"));
             default -> withStatus(
                     status, status < 500 ? invalid("request", "must be well-formed HTTP") : internal());
         };

@@ -6,11 +6,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.tomcat.util.http.parser.HttpParser;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether what a client has sent so far is worth a thread and its buffers: a whole request, or as much as a
- * small buffer holds. Only Tomcat interprets the request: a wrong decision costs time or memory, and nothing else.
+ * small buffer holds. It finds a {@link DirectRequest} only if its lines are well-formed; Tomcat judges all others.
  */
 final class RequestFrame {
 
@@ -18,12 +19,16 @@ final class RequestFrame {
     private static final String VERSION = " HTTP/1.1";
 
     /** The last chunk and perhaps trailers, or what is no chunk. */
-    private static final Pattern END_OF_CHUNKS = Pattern.compile("\r?\n\r?\n\\z|\\A[^0-9a-fA-F]");
+    private static final Pattern END_OF_CHUNKS = Pattern.compile("\r?\n\r?\n|\\A[^0-9a-fA-F]");
 
     private static final int MOST_DIGITS = 9;
 
+    /** Far fewer than Tomcat allows. */
+    private static final int MOST_FIELDS = 32;
+
     private final ByteBuffer buffer;
     private int at;
+    private int fields;
 
     /** The end of the first line; 0 as long as it has not arrived. */
     private int firstLine;
@@ -31,7 +36,7 @@ final class RequestFrame {
     /** Whether the whole header has arrived. */
     private boolean isWhole;
 
-    /** Whether each line is a name, a colon and a value, and a length is told once and in the usual way, if at all. */
+    /** Whether each line is a name, a colon and a visible value, and a length is told once and in the usual way. */
     private boolean isPlain = true;
 
     private boolean isChunked;
@@ -45,6 +50,7 @@ final class RequestFrame {
         this.buffer = buffer;
         while (at < buffer.position() && isNewline(buffer.get(at))) {
             at++;
+            isPlain = false;
         }
         while (!isWhole && readLine()) {
             // until nothing is left
@@ -76,11 +82,11 @@ final class RequestFrame {
     Optional<DirectRequest> request() {
         int body = length == null ? 0 : length;
         // If the length is told in any other way, only Tomcat may decide where the request ends.
-        boolean isOne = isWhole && isPlain && !isChunked && !isLast && buffer.position() - at == body;
+        boolean isOne = isWhole && isPlain && !isExpecting && !isLast && buffer.position() - at == body;
         if (!isOne) {
             return Optional.empty();
         }
-        String line = text(0, firstLine).strip();
+        String line = text(0, firstLine - 2);
         int method = line.indexOf(' ');
         int path = line.length() - VERSION.length();
         if (!line.endsWith(VERSION) || method >= path || !METHODS.contains(line.substring(0, method))) {
@@ -107,6 +113,7 @@ final class RequestFrame {
         int begin = at;
         at = end + 1;
         int last = end > begin && buffer.get(end - 1) == '\r' ? end - 1 : end;
+        isPlain &= last < end;
         if (firstLine == 0) {
             firstLine = at;
         } else if (last == begin) {
@@ -119,23 +126,31 @@ final class RequestFrame {
 
     private void readField(int begin, int end) {
         int colon = begin;
-        while (colon < end && buffer.get(colon) > ' ' && buffer.get(colon) != ':') {
+        while (colon < end && HttpParser.isToken(buffer.get(colon))) {
             colon++;
         }
-        if (colon == end || buffer.get(colon) != ':') {
+        if (colon == begin || colon == end || buffer.get(colon) != ':') {
             isPlain = false;
             return;
         }
+        isPlain &= ++fields <= MOST_FIELDS;
+        for (int i = colon; i < end; i++) {
+            isPlain &= buffer.get(i) >= ' ' && buffer.get(i) < 0x7f;
+        }
         switch (colon - begin) {
             case 6 -> isExpecting |= isNamed("expect", begin);
-            case 10 -> isLast |= isNamed("connection", begin)
-                    && text(colon, end).toLowerCase(Locale.ROOT).contains("close");
+            case 10 -> isLast |= isNamed("connection", begin) && says("close", colon, end);
             case 14 -> {
                 if (isNamed("content-length", begin)) {
                     readLength(colon + 1, end);
                 }
             }
-            case 17 -> isChunked |= isNamed("transfer-encoding", begin);
+            case 17 -> {
+                if (isNamed("transfer-encoding", begin)) {
+                    isPlain = false;
+                    isChunked |= says("chunked", colon, end);
+                }
+            }
             default -> {
                 // no matter here
             }
@@ -167,6 +182,10 @@ final class RequestFrame {
             }
         }
         return true;
+    }
+
+    private boolean says(String word, int begin, int end) {
+        return text(begin, end).toLowerCase(Locale.ROOT).contains(word);
     }
 
     private static boolean isNewline(byte one) {

@@ -26,6 +26,8 @@ class RequestFrameTest {
                 PUT + "Content-Length: many\r\n\r\n",
                 PUT + "Content-Length: 100\r\nExpect: 100-continue\r\n\r\n",
                 PUT + "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n",
+                PUT + "Transfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\nGET /next",
+                PUT + "Transfer-Encoding: gzip\r\n\r\n",
                 PUT + "Transfer-Encoding: chunked\r\n\r\nxyz\r\n"
             })
     void wholeRequestsAndThoseThatNeedAnAnswer(String text) {
