@@ -7,19 +7,23 @@ import dev.synod.coordination.name.Position;
 import dev.synod.node.Answer;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
 import dev.synod.server.rest.http.EventLoop;
+import dev.synod.server.rest.http.TakenPlaces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 
 /** Frequent requests need no thread of their own. All that could block the event loop gets one. */
 @RestDoorTest
@@ -35,6 +39,9 @@ class RequestLoopTest {
 
     @Autowired
     private EventLoop loop;
+
+    @Autowired
+    private WebServerApplicationContext server;
 
     private final String lock = "/v1/locks/" + Http.unique("lock");
     private final Client client = new Client();
@@ -160,6 +167,71 @@ class RequestLoopTest {
 
         assertThat(client.ask(request("PUT", lock + "/holds/a", body.replace("session", "sess\u00ffion"))))
                 .contains(" 400 ");
+    }
+
+    /** The place becomes free after the loop has read the request. On a busy machine, Tomcat may have it instead. */
+    @Test
+    void letsARequestWaitBrieflyForAPlace() {
+        Eventually.await("the loop has the request", () -> {
+            onTheLoop(request("GET", lock, ""));
+            var places = new TakenPlaces(server.getWebServer());
+            var freed = new CompletableFuture<Boolean>();
+            loop.soon(() -> {
+                client.send(request("GET", lock, ""));
+                loop.after(Duration.ZERO, () -> {
+                    places.close();
+                    freed.complete(true);
+                });
+            });
+            freed.join();
+            return client.answer().contains(" 200 ") && !coordinator.lastThread().isVirtual();
+        });
+    }
+
+    @Test
+    void refusesARequestThatGetsNoPlaceAndServesMoreImportantOnes() {
+        String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
+        try (var _ = new TakenPlaces(server.getWebServer())) {
+            int before = coordinator.asked();
+            assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "overloaded", "Retry-After");
+            assertThat(coordinator.asked()).isEqualTo(before);
+            assertThat(client.ask(keepAlive)).contains(" 200 ");
+        }
+        assertThat(client.ask(request("GET", lock, ""))).contains(" 200 ");
+    }
+
+    @Test
+    void keepsTheOrderIfARequestComesWhileAnotherWaitsForAPlace() {
+        String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
+        try (var _ = new TakenPlaces(server.getWebServer())) {
+            client.send(request("GET", lock, ""));
+            awaitARound();
+            client.send(keepAlive);
+
+            assertThat(client.answer()).contains(" 503 ");
+            assertThat(client.answer()).contains(" 200 ");
+        }
+    }
+
+    /** Both requests arrive in one round, and the first takes longer than a round may. */
+    @Test
+    void leavesRequestsToThreadsWhenThePeersHaveWaitedLongEnough() throws IOException {
+        var other = new Client();
+        other.open();
+        var onTheLoop = new AtomicInteger();
+        coordinator.whenAsked(() -> {
+            if (!Thread.currentThread().isVirtual()) {
+                onTheLoop.incrementAndGet();
+                long end = System.nanoTime() + Duration.ofMillis(30).toNanos();
+                Eventually.await("the end of a round", () -> System.nanoTime() - end > 0);
+            }
+        });
+
+        loop.soon(() -> List.of(client, other).forEach(each -> each.send(request("GET", lock, ""))));
+
+        assertThat(List.of(client.answer(), other.answer())).allMatch(answer -> answer.contains(" 200 "));
+        assertThat(onTheLoop).hasValueLessThan(2);
+        other.socket.close();
     }
 
     /** Each request is sent when the node has the one before, until the system's buffers have no room for answers. */

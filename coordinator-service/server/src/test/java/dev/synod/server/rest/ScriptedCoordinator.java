@@ -44,6 +44,7 @@ final class ScriptedCoordinator implements Coordinator {
     private volatile Optional<Answer<AdminDecision>> ruling = Optional.empty();
     private volatile Duration lastWithin = Duration.ZERO;
     private volatile Thread lastThread = Thread.currentThread();
+    private volatile Runnable whenAsked = () -> {};
 
     /** What is asked of a coordinator. */
     enum Asked {
@@ -130,13 +131,20 @@ final class ScriptedCoordinator implements Coordinator {
         return lastThread;
     }
 
+    /** Runs this in the thread of each question, until {@link #forget}. */
+    void whenAsked(Runnable work) {
+        whenAsked = work;
+    }
+
     private void noteQuestion() {
+        whenAsked.run();
         lastThread = Thread.currentThread();
         asked.incrementAndGet();
     }
 
     void forget() {
         node = own;
+        whenAsked = () -> {};
         submitted.clear();
         renewed.clear();
         standing = Optional.empty();

@@ -3,9 +3,11 @@ package dev.synod.server.rest.http;
 import dev.synod.server.rest.http.DirectRequests.Exchange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * <p>It borrows a connection from Tomcat after such a request, and gives it back as soon as anything is unusual. So
  * Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a time, and only
  * the owner reads, writes or closes it.
+ *
+ * <p>A request that finds no place waits briefly for one, in its socket's buffer. A refusal costs a third as much as an
+ * answer, mostly in the kernel. So clients that are refused at once and ask again would take most of the time.
  */
 final class RequestLoop {
 
@@ -40,6 +45,9 @@ final class RequestLoop {
     /** The most time for requests before the loop reads from the peers again. Threads do the rest. */
     private static final long ROUND_NANOS = Duration.ofMillis(25).toNanos();
 
+    /** How long a request waits for a place before it is refused. */
+    private static final long QUEUED_NANOS = Duration.ofMillis(25).toNanos();
+
     private final EventLoop loop;
     private final DirectRequests direct;
     private final Admission admission;
@@ -49,7 +57,11 @@ final class RequestLoop {
     /** Only the loop changes it. */
     private final Map<NioSocketWrapper, Connection> connections = new ConcurrentHashMap<>();
 
+    /** The requests that wait for a place, the oldest first. */
+    private final SequencedMap<Connection, DirectRequest> queue = new LinkedHashMap<>();
+
     private volatile boolean isClosed;
+    private boolean isQueueTimed;
     private boolean isSweeping;
     private long spent;
 
@@ -109,6 +121,31 @@ final class RequestLoop {
         List.copyOf(connections.values()).forEach(connection -> connection.sweep(now));
     }
 
+    /** Begins the oldest requests while they find a place, and refuses those that have waited long enough. */
+    private void serveQueue() {
+        for (var next = queue.firstEntry(); next != null; next = queue.firstEntry()) {
+            var connection = next.getKey();
+            var request = next.getValue();
+            long left = connection.since + QUEUED_NANOS - System.nanoTime();
+            if (left > 0 && admission.refuses(request.priority(), 0)) {
+                serveQueueAfter(left);
+                return;
+            }
+            queue.remove(connection);
+            connection.work(() -> connection.begin(request));
+        }
+    }
+
+    private void serveQueueAfter(long nanos) {
+        if (!isQueueTimed) {
+            isQueueTimed = true;
+            loop.after(Duration.ofNanos(nanos), () -> {
+                isQueueTimed = false;
+                serveQueue();
+            });
+        }
+    }
+
     /** Counts the time since {@code began}. A round ends when the loop has looked at all sockets again. */
     private void spend(long began) {
         long before = spent;
@@ -126,7 +163,7 @@ final class RequestLoop {
         private boolean isOwned;
         private Optional<Exchange> running = Optional.empty();
 
-        /** When the last request began or ended. */
+        /** When the last request arrived, began or ended. */
         private long since;
 
         private Connection(NioSocketWrapper socket) {
@@ -145,15 +182,19 @@ final class RequestLoop {
 
         @Override
         public void readable() {
-            if (running.isPresent() || spent >= ROUND_NANOS) {
+            if (running.isPresent() || queue.containsKey(this)) {
                 leave();
             } else if (isOwned) {
                 work(this::read);
             }
         }
 
-        /** An exception must not reach the loop, which would pause. */
+        /** Works unless the round is over. An exception must not reach the loop, which would pause. */
         private void work(Work work) {
+            if (spent >= ROUND_NANOS) {
+                leave();
+                return;
+            }
             long began = System.nanoTime();
             try {
                 work.run();
@@ -178,21 +219,32 @@ final class RequestLoop {
                 return;
             }
             var request = frame.request();
-            if (request.filter(asked -> admission.refuses(asked.priority(), 0)).isPresent()) {
+            if (request.isEmpty()) {
+                leave();
+            } else if (admission.refuses(request.get().priority(), 0)) {
                 since = System.nanoTime();
+                queue.put(this, request.get());
+                serveQueueAfter(QUEUED_NANOS);
+            } else {
+                begin(request.get());
+            }
+        }
+
+        private void begin(DirectRequest request) throws IOException {
+            since = System.nanoTime();
+            if (admission.refuses(request.priority(), 0)) {
                 if (!admission.refuse(socket)) {
                     abort();
                 }
                 return;
             }
-            running = request.flatMap(direct::readDeferred)
+            running = direct.readDeferred(request)
                     .flatMap(call -> direct.begin(call, socket, admission, Optional.empty()));
             if (running.isEmpty()) {
                 leave();
                 return;
             }
-            buffers.getReadBuffer().clear();
-            since = System.nanoTime();
+            socket.getSocketBufferHandler().getReadBuffer().clear();
             goOn(running.get());
         }
 
@@ -210,13 +262,9 @@ final class RequestLoop {
 
         @SuppressWarnings("ReferenceEquality") // it may have moved to a thread, and another one may run by now
         private void answered(Exchange exchange) {
-            if (running.orElse(null) != exchange) {
-                return;
-            }
-            if (spent >= ROUND_NANOS) {
-                leave();
-            } else {
+            if (running.orElse(null) == exchange) {
                 work(() -> goOn(exchange));
+                serveQueue();
             }
         }
 
@@ -226,6 +274,7 @@ final class RequestLoop {
                 return;
             }
             isOwned = false;
+            queue.remove(this);
             since = System.nanoTime();
             registration.ifPresent(added -> added.pause().run());
             running.ifPresentOrElse(
