@@ -6,6 +6,7 @@ import dev.synod.server.journal.record.MalformedRecordException;
 import dev.synod.server.journal.record.RecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -55,8 +56,12 @@ final class SegmentReader {
     /** The offset after the last byte that is not zero; {@code offset} if there is none from there on. */
     long silentFrom(long offset) throws IOException {
         long end = offset;
+        var zeros = new byte[READING];
         for (long at = offset; at < size; at += READING) {
             int last = readAtMost(at);
+            if (Arrays.equals(reading.array(), 0, last, zeros, 0, last)) {
+                continue; // each start reads megabytes of them
+            }
             while (last > 0 && reading.get(last - 1) == 0) {
                 last--;
             }
