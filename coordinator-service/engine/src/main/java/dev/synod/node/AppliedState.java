@@ -65,7 +65,7 @@ final class AppliedState {
 
     /** Applies a command, and notes its changes for the waiting requests. */
     ApplyResult apply(Position at, CommandEnvelope envelope) {
-        var applied = state.apply(at, envelope.at(), envelope.command());
+        var applied = envelope.applyTo(state, at);
         applied.changes().forEach(watches::onChange);
         return applied;
     }
@@ -149,7 +149,7 @@ final class AppliedState {
             case Decree.Reconfigured(var now) -> membersChanged(state, slot, before.latest(), now);
             case Decree.Payload payload -> {
                 return CommandEnvelope.read(payload, before.nextLevel())
-                        .map(envelope -> state.apply(new Position(slot.number()), envelope.at(), envelope.command()));
+                        .map(envelope -> envelope.applyTo(state, new Position(slot.number())));
             }
         }
         return Optional.empty();

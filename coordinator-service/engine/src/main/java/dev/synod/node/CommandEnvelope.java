@@ -2,8 +2,12 @@ package dev.synod.node;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.LamportClock;
+import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.codec.CommandCodec;
+import dev.synod.coordination.name.Position;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.PeerMessage.RequestId;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.FeatureLevel;
@@ -42,6 +46,12 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
             case Command.ByCaller asked -> needed(asked.command());
             case Command other -> FeatureLevel.FIRST;
         };
+    }
+
+    /** Applies the command as every release does that has its level. */
+    ApplyResult applyTo(CoordinationState state, Position position) {
+        var rules = level < FeatureLevel.ROOM_FROM_ALL_TOPICS ? Rules.FIRST : Rules.ROOM_FROM_ALL_TOPICS;
+        return state.apply(position, at, command, rules);
     }
 
     Decree.Payload encode() {

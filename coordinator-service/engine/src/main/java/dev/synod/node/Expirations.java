@@ -219,14 +219,23 @@ final class Expirations {
         return queue.size();
     }
 
-    /** Renews a session. Call this only after a quorum has confirmed the president since the client's request. */
-    void renew(SessionId session, long now) {
-        var expiring = new Expiring.OfSession(session);
-        var run = running.get(expiring);
-        if (counting && !recorded && run != null && !run.ending) {
-            run.deadline = now - stalled + run.nanos; // takeExpired() corrects the queue later
-            run.renewed = true;
+    /**
+     * Renews sessions. Call this only after a quorum has confirmed the president since the clients' requests.
+     *
+     * @return those that {@link #mustWait}
+     */
+    List<SessionId> renew(List<SessionId> sessions, long now) {
+        var postponed = new ArrayList<SessionId>();
+        for (var session : sessions) {
+            var run = running.get(new Expiring.OfSession(session));
+            if (mustWait(session)) {
+                postponed.add(session);
+            } else if (counting && run != null) {
+                run.deadline = now - stalled + run.nanos; // takeExpired() corrects the queue later
+                run.renewed = true;
+            }
         }
+        return postponed;
     }
 
     /**

@@ -25,7 +25,7 @@ public final class MessageSize {
             case PeerMessage.Forward forward -> of(forward);
             case PeerMessage.Overloaded overloaded -> EACH * (1 + overloaded.numbers().size());
             case PeerMessage.AskPosition ask -> EACH * (1 + 4L * ask.renewals().size());
-            case PeerMessage.ReadFrom answer -> EACH;
+            case PeerMessage.ReadFrom answer -> EACH * (1 + 4L * answer.postponed().size());
             case PeerMessage.Follow follow ->
                 EACH + follow.address().map(MessageSize::of).orElse(0L) + of(follow.levels());
             case PeerMessage.Elsewhere elsewhere -> of(elsewhere);

@@ -13,6 +13,7 @@ import dev.synod.node.metrics.NodeCounters;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -125,7 +126,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     private void heartbeatDue() {
         consensus.heartbeatDue(beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
-        reads.dropExpired(now);
+        reads.heartbeatDue(now);
         detours.heartbeatDue(consensus.isVoter(), this::isMember, now);
         proposals.ifPresent(CommandBatches::heartbeatDue);
         proposals.filter(it -> it.forwarded().isFull()).ifPresent(full -> transfer.openAgain(isOpen(), now));
@@ -271,7 +272,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             case PeerMessage.Part part -> maintenance.onPart(from, part, now);
             case PeerMessage.AskAdmin request -> maintenance.onAdminRequest(from, request, now);
             case PeerMessage.AdminAnswer answer -> maintenance.onAdminDecision(answer);
-            case ReadFrom answer -> reads.readPositionKnown(answer.life(), answer.number(), answer.through());
+            case ReadFrom answer -> reads.readPositionKnown(answer);
         }
     }
 
@@ -389,18 +390,21 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         if (!expirations.isCounting()) {
             return; // the opening of this presidency is not applied yet, so reads must wait
         }
-        for (var confirmed : readPositions.take(expirations::mustWait)) {
+        var applied = consensus.delivery().last();
+        // A node that lacks the level would answer postponed renewals too. But it cannot apply this slot.
+        boolean mayPostpone =
+                applied.isAbove(consensus.truncated()) && consensus.level(applied) >= FeatureLevel.POSTPONED_RENEWALS;
+        for (var confirmed : readPositions.take(session -> !mayPostpone && expirations.mustWait(session))) {
             var question = confirmed.ask().question();
-            question.renewals().forEach(session -> expirations.renew(session, now));
-            // A renewal may have waited for the outcome of its session's expiry. Then the answer must include it.
-            var applied = consensus.delivery().last();
+            var postponed = expirations.renew(question.renewals(), now);
+            // A session's expiry may have been chosen since the ballot was confirmed. Then the answer must include it.
             boolean isLater = !question.renewals().isEmpty() && applied.isAbove(confirmed.through());
             var through = isLater ? applied : confirmed.through();
+            var answer = new ReadFrom(question.life(), question.number(), through, postponed);
             if (confirmed.ask().from().equals(settings.self())) {
-                reads.readPositionKnown(question.life(), question.number(), through);
+                reads.readPositionKnown(answer);
             } else {
-                ports.transport()
-                        .send(confirmed.ask().from(), new ReadFrom(question.life(), question.number(), through));
+                ports.transport().send(confirmed.ask().from(), answer);
             }
         }
     }

@@ -49,8 +49,13 @@ public sealed interface PeerMessage {
             long life, long number, List<SessionId> renewals, Optional<Message.Confirmed> confirmation)
             implements PeerMessage {}
 
-    /** Answers {@link AskPosition}: the reads are linearizable on a state that includes slot {@code through}. */
-    record ReadFrom(long life, long number, Slot through) implements PeerMessage {}
+    /**
+     * Answers {@link AskPosition}: the reads are linearizable on a state that includes slot {@code through}.
+     *
+     * @param postponed the sessions that were not renewed, mostly because their expiry is proposed. The receiver must
+     *     not answer their renewals, and asks for them again
+     */
+    record ReadFrom(long life, long number, Slot through, List<SessionId> postponed) implements PeerMessage {}
 
     /**
      * Asks for all chosen decrees from {@code from} on, now and in future. The sender must repeat this regularly, or

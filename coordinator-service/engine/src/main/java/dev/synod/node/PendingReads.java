@@ -2,10 +2,12 @@ package dev.synod.node;
 
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.PeerMessage.AskPosition;
+import dev.synod.node.PeerMessage.ReadFrom;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Message.Confirmed;
 import dev.synod.paxos.Slot;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -38,13 +40,14 @@ final class PendingReads {
         }
     }
 
-    private record Ready(Slot through, Round round) {}
+    private record Ready(Slot through, List<PendingRead> reads) {}
 
     private final Transport transport;
     private final long life;
     private final Supplier<Optional<Confirmed>> confirmation;
     private List<PendingRead> fresh = new ArrayList<>();
     private final List<PendingRead> keepAlives = new ArrayList<>();
+    private final List<PendingRead> postponed = new ArrayList<>();
     private final TreeMap<Long, Round> asked = new TreeMap<>();
     private final PriorityQueue<Ready> ready = new PriorityQueue<>((a, b) -> a.through().compareTo(b.through()));
     private long rounds;
@@ -109,8 +112,10 @@ final class PendingReads {
         overdue(since, now).forEach(question -> transport.send(opened.node(), question));
     }
 
-    /** Removes reads whose time limit is over. */
-    void dropExpired(long now) {
+    /** Asks again for the renewals that the president has postponed, and removes reads whose time limit is over. */
+    void heartbeatDue(long now) {
+        fresh.addAll(postponed);
+        postponed.clear();
         int before = fresh.size();
         fresh.removeIf(read -> read.deadline() - now < 0);
         count -= before - fresh.size();
@@ -144,17 +149,21 @@ final class PendingReads {
     }
 
     /** Handles the president's answer. Ignores duplicates. */
-    void readPositionKnown(long askedInLife, long number, Slot through) {
-        var round = askedInLife == life ? asked.remove(number) : null;
-        if (round != null) {
-            ready.add(new Ready(through, round));
+    void readPositionKnown(ReadFrom answer) {
+        var round = answer.life() == life ? asked.remove(answer.number()) : null;
+        if (round == null) {
+            return;
         }
+        var sessions = new HashSet<>(answer.postponed());
+        var known = new ArrayList<PendingRead>(round.reads.size());
+        round.reads.forEach(read -> (read.renews().filter(sessions::contains).isEmpty() ? known : postponed).add(read));
+        ready.add(new Ready(answer.through(), known));
     }
 
     /** Answers the reads whose position this node has applied. */
     void applied(Slot through) {
         while (!ready.isEmpty() && !ready.element().through().isAbove(through)) {
-            var reads = ready.remove().round().reads;
+            var reads = ready.remove().reads();
             count -= reads.size();
             reads.forEach(read -> read.answer().run());
         }

@@ -13,8 +13,14 @@ public final class FeatureLevel {
     /** From this level on, a request can open the session that it needs. */
     public static final int SESSION_IN_REQUEST = 2;
 
+    /** From this level on, the old events of any number of topics make room for new ones. */
+    public static final int ROOM_FROM_ALL_TOPICS = 3;
+
+    /** From this level on, a president postpones single renewals, and answers the others that came with them. */
+    public static final int POSTPONED_RENEWALS = 3;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = SESSION_IN_REQUEST;
+    public static final int NEWEST = 3;
 
     private FeatureLevel() {}
 }

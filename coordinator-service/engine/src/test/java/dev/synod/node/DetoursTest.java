@@ -32,7 +32,8 @@ class DetoursTest {
                 NodeSettings.founding(SELF, Founders.addresses(3), pace, NodeSettings.Limits.STANDARD));
         var question = new AskPosition(1, 1, List.of(), Optional.empty());
         detours.connectTo(new TreeMap<>(Map.of(VOTER, "two:1", PRESIDENT, "three:1")));
-        detours.received(VOTER, new Relayed(PRESIDENT, SELF, new ReadFrom(1, 1, Slot.ZERO)), node -> true, 0);
+        var answer = new ReadFrom(1, 1, Slot.ZERO, List.of());
+        detours.received(VOTER, new Relayed(PRESIDENT, SELF, answer), node -> true, 0);
 
         detours.send(PRESIDENT, question);
         detours.connectTo(new TreeMap<>(Map.of(PRESIDENT, "three:1")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.paxos.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,30 @@ class KeepAlivesTest {
 
         assertThat(read).isDone();
         assertThat(renewal).isNotDone();
+    }
+
+    /** Otherwise one late client could make all sessions of its node expire while writes are slow. */
+    @Test
+    void aSessionThatIsBeingExpiredDelaysOnlyItsOwnAnswer() {
+        var healthy = table.openSession();
+        var late = table.openSession(Duration.ofSeconds(1));
+        var follower = table.others(table.president()).getFirst();
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.Accept accept));
+        table.advance(Duration.ofSeconds(2));
+
+        var ofHealthy = keepAlive(follower, healthy);
+        var ofLate = keepAlive(follower, late);
+        table.advance(Duration.ofMillis(15));
+        assertThat(ofHealthy).isCompletedWithValueMatching(answer -> isOpen(answer, true));
+        table.advance(Duration.ofSeconds(1));
+        assertThat(ofLate).isNotDone();
+
+        table.lose(message -> false);
+        assertThat(table.wait(ofLate)).matches(answer -> isOpen(answer, false));
+    }
+
+    private static boolean isOpen(Answer<Boolean> answer, Boolean expected) {
+        return answer instanceof Answer.Done<Boolean> done && done.value().equals(expected);
     }
 
     private static CompletableFuture<Answer<Boolean>> keepAlive(Node node, SessionId session) {

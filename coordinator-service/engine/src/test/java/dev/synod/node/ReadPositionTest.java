@@ -61,7 +61,8 @@ class ReadPositionTest {
     /**
      * The session's time runs out, its expiry is proposed, and only then its client's renewal arrives by way of node
      * 2. If node 1 answered it with the position at which it was asked, node 2 would find the session there, and the
-     * client believe in it for a whole time to live, while its lock goes to another.
+     * client believe in it for a whole time to live, while its lock goes to another. This cluster has the first feature
+     * level, so the whole answer waits; {@link KeepAlivesTest} has the newer way.
      */
     @Test
     void aRenewalThatWaitedForItsSessionsExpiryIsAnsweredFromAfterIt() {

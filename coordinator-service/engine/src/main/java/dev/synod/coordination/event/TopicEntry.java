@@ -54,6 +54,11 @@ final class TopicEntry {
         return events.bytesFrom(0);
     }
 
+    /** Returns about how many bytes it takes with its events. This visits every event. */
+    long countBytes() {
+        return size(name) + events.stream().mapToLong(EventSize::of).sum();
+    }
+
     void add(StampedEvent event) {
         StateInvariant.SEQUENCE_GAPLESS.check(
                 event.sequence() == last + 1, () -> event.id() + " as " + event.sequence() + " of " + name + " after "
@@ -209,7 +214,9 @@ final class TopicEntry {
     /** Estimates how many bytes an event takes on the heap. The result is the same on every node. */
     static final class EventSize {
 
-        private static final int FRAME = 330;
+        /** No event takes less. */
+        static final int FRAME = 330;
+
         private static final int VIEW = 220;
         private static final int COMPONENT = 16;
         private static final int CAUSE = 90;
@@ -226,8 +233,16 @@ final class TopicEntry {
                     + of(event.content());
         }
 
-        /** Returns the size of the event that a draft becomes if its publisher knows so many processes. */
-        static long of(EventDraft draft, int components) {
+        /** Returns the size of the events that drafts become if their publisher knows so many processes. */
+        static long of(List<EventDraft> drafts, int components) {
+            long bytes = 0;
+            for (EventDraft draft : drafts) {
+                bytes += of(draft, components);
+            }
+            return bytes;
+        }
+
+        private static long of(EventDraft draft, int components) {
             return FRAME
                     + StateMeter.sizeOf(draft.type())
                     + StateMeter.sizeOf(draft.key())

@@ -6,6 +6,7 @@ import dev.synod.api.clock.Relation;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.TopicView;
@@ -44,8 +45,11 @@ public final class TopicTable {
     /** The same while the archive does not have the events yet. */
     private static final int SHARES_OF_UNARCHIVED = 16;
 
-    /** How often one decree looks for the oldest event, to make room for new ones. */
+    /** How often one decree looks for the oldest event by {@link Rules#FIRST}, to make room for new ones. */
     private static final int MOST_LOOKS = 16;
+
+    /** How many more events a decree may trim for large ones: enough for the largest request of the API. */
+    private static final int TRIMMED_FOR_ROOM = 5_000;
 
     /**
      * How long a topic must have had no event before it can be deleted for a new one, by the wall clocks that stamped
@@ -231,9 +235,7 @@ public final class TopicTable {
             }
         }
         String name = entry.name().text();
-        if (!untrimmed.isEmpty()) {
-            untrimmed.remove(name);
-        }
+        untrimmed.remove(name);
         if (entry.events().isEmpty()) {
             topics.remove(name);
             bySilence.remove(name);
@@ -272,13 +274,12 @@ public final class TopicTable {
      *
      * @param components how many processes the publisher knows
      */
-    public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components) {
-        long bytes = topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
-        for (EventDraft draft : drafts) {
-            bytes += EventSize.of(draft, components + 1);
-        }
+    public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
+        long bytes = EventSize.of(drafts, components + 1);
+        bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (meter.isFullForEvents(bytes)) {
-            trimOldest(bytes);
+            mayTrim += rules == Rules.FIRST ? 0 : (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
+            trimOldest(bytes, rules == Rules.FIRST ? MOST_LOOKS : mayTrim);
         }
         TopicEntry entry = topics.get(topic.text());
         if (entry != null && meter.isFullForEvents(bytes)) {
@@ -295,12 +296,12 @@ public final class TopicTable {
     }
 
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */
-    private void trimOldest(long bytes) {
+    private void trimOldest(long bytes, int looks) {
         boolean hasArchive = archived.isPresent();
         if (meter.isFullForEvents(bytes - spare.bytes())) {
             return; // other things take the memory
         }
-        for (int look = 0; look < MOST_LOOKS && mayTrim > 0 && meter.isFullForEvents(bytes); look++) {
+        for (int look = 0; look < looks && mayTrim > 0 && meter.isFullForEvents(bytes); look++) {
             meter.work(1);
             var oldest = spare.oldest(hasArchive);
             if (oldest.isEmpty()) {
@@ -399,10 +400,7 @@ public final class TopicTable {
     public long bytes() {
         long bytes = processes.bytes() + former.bytes();
         for (TopicEntry entry : topics.values()) {
-            bytes += TopicEntry.size(entry.name());
-            for (StampedEvent event : entry.events()) {
-                bytes += EventSize.of(event);
-            }
+            bytes += entry.countBytes();
         }
         return bytes;
     }

@@ -13,7 +13,9 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -83,23 +85,29 @@ final class ClusterEvents {
     }
 
     static Supplier<Outcome> adminRequest(EventContent.OfAdminRequest request, Transition transition) {
-        var key = Integer.toString(request.node());
-        transition.tell(new Item(MEMBERS, "change.asked", key, transition.forced(request), Optional.empty()));
+        member("change.asked", request.node(), transition.forced(request), transition);
         return Outcome.Done::new;
     }
 
-    static void added(EventContent.OfMember member, Transition transition) {
-        transition.tell(new Item(MEMBERS, "member.added", Integer.toString(member.id()), member, Optional.empty()));
+    /** See {@link CoordinationState#membersChanged}. */
+    static void members(
+            Map<Integer, EventContent.Votes> before, List<EventContent.OfMember> now, Transition transition) {
+        var gone = new TreeSet<>(before.keySet());
+        for (EventContent.OfMember member : now) {
+            gone.remove(member.id());
+            if (member.votes() != before.get(member.id())) {
+                member("member.added", member.id(), member, transition);
+            }
+        }
+        gone.forEach(id -> member("member.removed", id, new EventContent.OfFormerMember(id), transition));
     }
 
-    static void removed(int member, Transition transition) {
-        var content = new EventContent.OfFormerMember(member);
-        transition.tell(new Item(MEMBERS, "member.removed", Integer.toString(member), content, Optional.empty()));
+    private static void member(String type, int id, EventContent content, Transition transition) {
+        transition.tell(new Item(MEMBERS, type, Integer.toString(id), content, Optional.empty()));
     }
 
     static void president(EventContent.OfPresident president, Transition transition) {
-        var key = Integer.toString(president.node());
-        transition.tell(new Item(MEMBERS, "president.changed", key, president, Optional.empty()));
+        member("president.changed", president.node(), president, transition);
     }
 
     /** Publishes the collected changes, in the order in which they happened. */

@@ -11,6 +11,7 @@ import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.StampedEvent;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -84,15 +84,21 @@ public final class CoordinationState {
         views = new SessionViews(locks);
     }
 
+    /** Applies a command by the newest rules. */
+    public ApplyResult apply(Position position, Instant at, Command command) {
+        return apply(position, at, command, Rules.ROOM_FROM_ALL_TOPICS);
+    }
+
     /**
      * Applies a command.
      *
      * @param position the command's position, after that of every earlier command; decrees without a command leave gaps
      * @param at wall-clock time of the decree; for people to read, it decides nothing
      */
-    public ApplyResult apply(Position position, Instant at, Command command) {
+    public ApplyResult apply(Position position, Instant at, Command command, Rules rules) {
         wall = at;
         Transition transition = begin(position);
+        transition.follow(rules);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
         endDecree(transition);
@@ -118,14 +124,7 @@ public final class CoordinationState {
     public List<StateChange> membersChanged(
             Position position, Map<Integer, EventContent.Votes> before, List<EventContent.OfMember> now) {
         Transition transition = begin(position);
-        var gone = new TreeSet<>(before.keySet());
-        for (EventContent.OfMember member : now) {
-            gone.remove(member.id());
-            if (member.votes() != before.get(member.id())) {
-                ClusterEvents.added(member, transition);
-            }
-        }
-        gone.forEach(member -> ClusterEvents.removed(member, transition));
+        ClusterEvents.members(before, now, transition);
         return tell(transition);
     }
 

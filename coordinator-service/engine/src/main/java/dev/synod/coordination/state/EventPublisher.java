@@ -163,7 +163,8 @@ final class EventPublisher {
             heard.add(told);
             known = known.union(processes.live(told));
         }
-        Optional<Outcome> refusal = topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size());
+        Optional<Outcome> refusal =
+                topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size(), transition.rules());
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -8,6 +8,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.CandidateName;
@@ -207,6 +208,26 @@ class DecreeWorkTest {
 
         assertThat(state.topics().seen(new TopicName("t0")).events()).as("older ones made room").isLessThan(3);
         assertThat(state.steps()).isLessThan(20);
+        state.check();
+    }
+
+    /** Each decree trimmed only 16 of them, and small events took that room before the client tried again. */
+    @Test
+    void largeEventsFindRoomAmongManySmallOnes() {
+        SessionId session = open("p");
+        var small = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), List.of());
+        var large = new EventDraft("t", Optional.empty(), EventContent.Json.of("1".repeat(250_000)), List.of());
+        say(new Command.SetMemoryLimit(10 << 20));
+        for (int i = 0; i < 15_000; i++) {
+            say(new Command.Publish(session, new TopicName("t" + i % 2_000), List.of(small), Optional.empty()));
+        }
+        var publish =
+                new Command.Publish(session, new TopicName("new"), Collections.nCopies(4, large), Optional.empty());
+
+        assertThat(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.FIRST).outcome())
+                .as("as nodes of the release before apply it")
+                .isInstanceOf(Outcome.QuotaReached.class);
+        assertThat(say(publish)).isInstanceOf(Outcome.Published.class);
         state.check();
     }
 

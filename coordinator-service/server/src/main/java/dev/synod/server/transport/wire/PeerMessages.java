@@ -34,7 +34,8 @@ public final class PeerMessages {
             case PeerMessage.ReadFrom from -> wire.setReadFrom(Wire.ReadFrom.newBuilder()
                             .setLife(from.life())
                             .setNumber(from.number())
-                            .setThrough(from.through().number()))
+                            .setThrough(from.through().number())
+                            .addAllPostponed(toWire(from.postponed())))
                     .build();
             case PeerMessage.Follow follow ->
                 wire.setFollow(ClusterMessages.toWire(follow)).build();
@@ -101,7 +102,8 @@ public final class PeerMessages {
             case READ_FROM -> new PeerMessage.ReadFrom(
                     wire.getReadFrom().getLife(),
                     wire.getReadFrom().getNumber(),
-                    slot(wire.getReadFrom().getThrough()));
+                    slot(wire.getReadFrom().getThrough()),
+                    sessions(wire.getReadFrom().getPostponedList()));
             case FOLLOW -> ClusterMessages.follow(wire.getFollow());
             case ELSEWHERE -> ClusterMessages.elsewhere(wire.getElsewhere());
             case NEWS -> ClusterMessages.news(wire.getNews());
@@ -149,15 +151,31 @@ public final class PeerMessages {
     }
 
     private static Wire.AskPosition.Builder toWire(PeerMessage.AskPosition ask) {
-        Wire.AskPosition.Builder wire =
-                Wire.AskPosition.newBuilder().setLife(ask.life()).setNumber(ask.number());
-        for (SessionId session : ask.renewals()) {
-            wire.addRenewals(Wire.Session.newBuilder()
-                    .setProcess(session.process().text())
-                    .setOpened(session.opened().number()));
-        }
+        Wire.AskPosition.Builder wire = Wire.AskPosition.newBuilder()
+                .setLife(ask.life())
+                .setNumber(ask.number())
+                .addAllRenewals(toWire(ask.renewals()));
         ask.confirmation().ifPresent(said -> wire.setConfirmation(ConsensusMessages.toWire(said)));
         return wire;
+    }
+
+    private static List<Wire.Session> toWire(List<SessionId> sessions) {
+        return sessions.isEmpty() ? List.of() : sessions.stream().map(PeerMessages::toWire).toList();
+    }
+
+    private static Wire.Session toWire(SessionId session) {
+        return Wire.Session.newBuilder()
+                .setProcess(session.process().text())
+                .setOpened(session.opened().number())
+                .build();
+    }
+
+    private static List<SessionId> sessions(List<Wire.Session> wire) {
+        return wire.isEmpty() ? List.of() : wire.stream().map(PeerMessages::session).toList();
+    }
+
+    private static SessionId session(Wire.Session wire) {
+        return new SessionId(new ProcessName(wire.getProcess()), new Position(wire.getOpened()));
     }
 
     private static PeerMessage consensus(Message message) {
@@ -174,14 +192,10 @@ public final class PeerMessages {
     }
 
     private static PeerMessage askPosition(Wire.AskPosition ask) {
-        List<SessionId> renewals = ask.getRenewalsList().stream()
-                .map(session -> new SessionId(
-                        new ProcessName(session.getProcess()), new Position(session.getOpened())))
-                .toList();
         return new PeerMessage.AskPosition(
                 ask.getLife(),
                 ask.getNumber(),
-                renewals,
+                sessions(ask.getRenewalsList()),
                 ask.hasConfirmation()
                         ? Optional.of(ConsensusMessages.confirmed(ask.getConfirmation()))
                         : Optional.empty());

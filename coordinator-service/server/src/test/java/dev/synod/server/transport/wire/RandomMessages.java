@@ -51,7 +51,7 @@ final class RandomMessages {
                                         any(),
                                         several(this::session),
                                         Optional.of(new Message.Confirmed(disk(), ballot(), any(), slot()))),
-                                new PeerMessage.ReadFrom(any(), any(), slot())),
+                                new PeerMessage.ReadFrom(any(), any(), slot(), several(this::session))),
                         cluster().stream())
                 .flatMap(Function.identity())
                 .toList();
@@ -106,7 +106,7 @@ final class RandomMessages {
                 new PeerMessage.StateDiffers(new StateDigest(slot(), any())),
                 new PeerMessage.Elsewhere(sources()),
                 new PeerMessage.PresidentNews(maybe(this::ballot), slot(), number()),
-                new PeerMessage.Relayed(node(), node(), new PeerMessage.ReadFrom(any(), any(), slot())),
+                new PeerMessage.Relayed(node(), node(), new PeerMessage.ReadFrom(any(), any(), slot(), List.of())),
                 new PeerMessage.AskPart(slot(), number()),
                 new PeerMessage.Part(slot(), number(), number(), payload().bytes()),
                 new PeerMessage.AskAdmin(any(), any(), motion()),

@@ -1,0 +1,13 @@
+package dev.synod.coordination;
+
+/**
+ * How the state applies a command. All nodes must apply it alike, also while two releases run side by side. So the
+ * command's feature level decides, and earlier rules stay.
+ */
+public enum Rules {
+    /** To make room for new events, a decree removes old ones from at most 16 topics. */
+    FIRST,
+
+    /** It removes them from as many topics as the new events need. */
+    ROOM_FROM_ALL_TOPICS
+}
