@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,6 +31,10 @@ public final class Admission {
     private static final int FEWEST = 64;
 
     private final ClientPlaces places = new ClientPlaces();
+
+    /** How many places the requests of {@link RequestPriority#KEEPING} have. Keep-alives wait there for each other. */
+    private final AtomicInteger keeping = new AtomicInteger();
+
     private final LongAdder refused = new LongAdder();
     private final HeapLimits limits;
     private final AIMDLimit ordinary;
@@ -65,12 +70,18 @@ public final class Admission {
     }
 
     private int most(RequestPriority priority) {
-        return priority == RequestPriority.ORDINARY ? ordinary.getLimit() : priority.share(limits.requests());
+        int share = priority.share(limits.requests());
+        return priority == RequestPriority.ORDINARY ? Math.min(share, ordinary.getLimit() + keeping.get()) : share;
     }
 
     /** Takes a place for the connection's next request; false if there is none. */
     boolean enter(ServedConnection connection, RequestPriority priority) {
-        return connection.enter(places, most(priority), 0);
+        boolean hasEntered = connection.enter(places, most(priority), 0);
+        if (hasEntered && priority == RequestPriority.KEEPING) {
+            keeping.incrementAndGet();
+            connection.whenItLeaves(keeping::decrementAndGet);
+        }
+        return hasEntered;
     }
 
     /**

@@ -33,6 +33,7 @@ final class ServedConnection implements ClientConnection {
 
     private final Supplier<@Nullable SocketWrapperBase<?>> current;
     private @Nullable ClientPlaces places;
+    private Runnable whenItLeaves = () -> {};
     private boolean isWaiting;
     private boolean hasWaited;
     private volatile Optional<Thread> thread = Optional.empty();
@@ -83,8 +84,15 @@ final class ServedConnection implements ClientConnection {
         return hasWaited;
     }
 
+    /** Runs this once, when the current request gives its place back for good. */
+    void whenItLeaves(Runnable work) {
+        whenItLeaves = work;
+    }
+
     void leave() {
         if (places != null) {
+            whenItLeaves.run();
+            whenItLeaves = () -> {};
             places.leave(this);
             places = null;
             isWaiting = false;
