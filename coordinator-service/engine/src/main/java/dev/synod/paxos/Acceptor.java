@@ -176,8 +176,11 @@ final class Acceptor {
      * president that does not need this node's vote never waits for it. What fills a gap is always taken.
      */
     private boolean isFull(Accept accept) {
-        long size = accept.decrees().stream().mapToLong(Decree::size).sum();
-        return !votes.isEmpty() && accept.first().isAbove(votes.lastKey()) && !limits.hasRoom(voteBytes, size);
+        long size = 0;
+        for (var decree : accept.decrees()) {
+            size += decree.size();
+        }
+        return !limits.hasRoom(voteBytes, size) && !votes.isEmpty() && accept.first().isAbove(votes.lastKey());
     }
 
     /** Returns the promise, and the votes above {@code through}, as journal records. Lower ballots come first. */

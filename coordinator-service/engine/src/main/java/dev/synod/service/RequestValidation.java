@@ -183,7 +183,7 @@ public final class RequestValidation {
      */
     Optional<SessionChoice> session(
             Optional<String> session, Optional<String> ttl, Optional<String> process, Optional<SessionInRequest> open) {
-        long given = Stream.of(session, ttl, open).filter(Optional::isPresent).count();
+        int given = (session.isPresent() ? 1 : 0) + (ttl.isPresent() ? 1 : 0) + (open.isPresent() ? 1 : 0);
         if (given != 1) {
             String message = (given == 0 ? "one" : "only one") + " of session, ttl and open is required";
             Stream.of("session", "ttl", "open").forEach(field -> reject(field, message));

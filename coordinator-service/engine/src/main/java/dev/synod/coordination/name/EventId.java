@@ -11,14 +11,12 @@ public record EventId(String process, long number) {
     /** The publisher of events about the cluster itself. */
     public static final String SYNOD = "synod";
 
-    private static final int MOST_DIGITS = 18;
-
     public EventId {
         if (number < 1) {
             throw new IllegalArgumentException("the number of an event is 1 or more, not " + number);
         }
         int at = process.lastIndexOf('@');
-        if (at >= 0 ? !isDigits(process, at + 1) : !process.equals(SYNOD)) {
+        if (at >= 0 ? !Names.isNumber(process, at + 1) : !process.equals(SYNOD)) {
             throw refused(process);
         }
         if (at >= 0) {
@@ -33,7 +31,7 @@ public record EventId(String process, long number) {
      */
     public static EventId parse(String text) {
         int colon = text.lastIndexOf(':');
-        if (colon < 0 || !isDigits(text, colon + 1)) {
+        if (colon < 0 || !Names.isNumber(text, colon + 1)) {
             throw refused(text);
         }
         return new EventId(text.substring(0, colon), Long.parseLong(text.substring(colon + 1)));
@@ -42,20 +40,6 @@ public record EventId(String process, long number) {
     /** Returns whether the event is about a change of the cluster itself. */
     public boolean isOfSynod() {
         return process.equals(SYNOD);
-    }
-
-    /** Checks for digits without a leading zero. A regular expression would be slow: every event passes here. */
-    private static boolean isDigits(String text, int from) {
-        int digits = text.length() - from;
-        if (digits < 1 || digits > MOST_DIGITS || text.charAt(from) == '0') {
-            return false;
-        }
-        for (int i = from; i < text.length(); i++) {
-            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static IllegalArgumentException refused(String text) {

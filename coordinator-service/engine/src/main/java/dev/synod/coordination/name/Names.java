@@ -4,6 +4,7 @@ package dev.synod.coordination.name;
 final class Names {
 
     private static final int LONGEST = 200;
+    private static final int MOST_DIGITS = 18;
 
     private Names() {}
 
@@ -28,6 +29,20 @@ final class Names {
         for (int i = 1; i < name.length(); i++) {
             char next = name.charAt(i);
             if (!isLetterOrDigit(next) && next != '.' && next != '_' && next != ':' && next != '-') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the text ends with a number from this index on: only digits, and no zero first. */
+    static boolean isNumber(String text, int from) {
+        int digits = text.length() - from;
+        if (digits < 1 || digits > MOST_DIGITS || text.charAt(from) == '0') {
+            return false;
+        }
+        for (int i = from; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
                 return false;
             }
         }

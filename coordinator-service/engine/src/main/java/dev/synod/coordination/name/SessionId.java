@@ -1,7 +1,5 @@
 package dev.synod.coordination.name;
 
-import java.util.regex.Pattern;
-
 /**
  * Identifies a session by its process's name and the position at which it was opened.
  *
@@ -10,9 +8,6 @@ import java.util.regex.Pattern;
  */
 public record SessionId(ProcessName process, Position opened) implements Comparable<SessionId> {
 
-    /** Compiled once, because reading a snapshot parses a session id for each component of each event's clock. */
-    private static final Pattern OPENED = Pattern.compile("[1-9][0-9]{0,17}");
-
     /**
      * Parses the result of {@link #toString}, such as {@code billing-0@1042}.
      *
@@ -20,10 +15,10 @@ public record SessionId(ProcessName process, Position opened) implements Compara
      */
     public static SessionId parse(String text) {
         int at = text.lastIndexOf('@');
-        if (at < 0 || !OPENED.matcher(text.substring(at + 1)).matches()) {
+        if (at < 0 || !Names.isNumber(text, at + 1)) {
             throw new IllegalArgumentException("must be a session id such as \"billing-0@1042\", not \"" + text + "\"");
         }
-        var opened = new Position(Long.parseLong(text.substring(at + 1)));
+        var opened = new Position(Long.parseLong(text, at + 1, text.length(), 10));
         return new SessionId(new ProcessName(text.substring(0, at)), opened);
     }
 

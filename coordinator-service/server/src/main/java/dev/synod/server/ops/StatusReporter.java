@@ -10,7 +10,7 @@ import org.springframework.context.SmartLifecycle;
 public final class StatusReporter implements SmartLifecycle {
 
     /** Changes that last for less are not worth a line in the log. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final StatusLogger log;
     private final StatusMetrics meters;
@@ -27,7 +27,8 @@ public final class StatusReporter implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        Thread.ofVirtual().name("synod-standing").start(() -> {
+        // A virtual thread would wake three others for each round.
+        Thread.ofPlatform().daemon().name("synod-standing").start(() -> {
             while (running) {
                 log.look();
                 meters.look();
