@@ -124,7 +124,7 @@ class MalformedHttpTest {
 
     /** Tomcat serves each request that asks to close its connection, and the others if they are unusual. */
     @Test
-    void isRefusedAlikeWhoeverReadsTheRequest() throws IOException {
+    void isRefusedAlikeWithAndWithoutTomcat() throws IOException {
         String usual = "|GET |/v1/locks/a|?|consistency=local| HTTP/1.1|\r\nConnection: %s\r\n"
                 + "Host: |localhost|:7171|\r\n|Some|: |thing|\r\n|\r\n";
         var requests = new ArrayList<String>();
