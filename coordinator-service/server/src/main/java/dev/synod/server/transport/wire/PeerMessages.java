@@ -31,12 +31,7 @@ public final class PeerMessages {
                             Wire.Overloaded.newBuilder().setLife(life).addAllNumbers(numbers))
                     .build();
             case PeerMessage.AskPosition ask -> wire.setAskPosition(toWire(ask)).build();
-            case PeerMessage.ReadFrom from -> wire.setReadFrom(Wire.ReadFrom.newBuilder()
-                            .setLife(from.life())
-                            .setNumber(from.number())
-                            .setThrough(from.through().number())
-                            .addAllPostponed(toWire(from.postponed())))
-                    .build();
+            case PeerMessage.ReadFrom from -> wire.setReadFrom(toWire(from)).build();
             case PeerMessage.Follow follow ->
                 wire.setFollow(ClusterMessages.toWire(follow)).build();
             case PeerMessage.Elsewhere elsewhere ->
@@ -99,11 +94,7 @@ public final class PeerMessages {
             case OVERLOADED -> new PeerMessage.Overloaded(
                     wire.getOverloaded().getLife(), List.copyOf(wire.getOverloaded().getNumbersList()));
             case ASK_POSITION -> askPosition(wire.getAskPosition());
-            case READ_FROM -> new PeerMessage.ReadFrom(
-                    wire.getReadFrom().getLife(),
-                    wire.getReadFrom().getNumber(),
-                    slot(wire.getReadFrom().getThrough()),
-                    sessions(wire.getReadFrom().getPostponedList()));
+            case READ_FROM -> readFrom(wire.getReadFrom());
             case FOLLOW -> ClusterMessages.follow(wire.getFollow());
             case ELSEWHERE -> ClusterMessages.elsewhere(wire.getElsewhere());
             case NEWS -> ClusterMessages.news(wire.getNews());
@@ -157,6 +148,20 @@ public final class PeerMessages {
                 .addAllRenewals(toWire(ask.renewals()));
         ask.confirmation().ifPresent(said -> wire.setConfirmation(ConsensusMessages.toWire(said)));
         return wire;
+    }
+
+    /** An older node that relays the answer drops the postponed sessions. Then it must not answer any question. */
+    private static Wire.ReadFrom.Builder toWire(PeerMessage.ReadFrom from) {
+        var wire = Wire.ReadFrom.newBuilder().setLife(from.life()).setThrough(from.through().number());
+        return from.postponed().isEmpty()
+                ? wire.setNumber(from.number())
+                : wire.setNumberWithPostponed(from.number()).addAllPostponed(toWire(from.postponed()));
+    }
+
+    private static PeerMessage readFrom(Wire.ReadFrom wire) {
+        long number = wire.getPostponedCount() == 0 ? wire.getNumber() : wire.getNumberWithPostponed();
+        return new PeerMessage.ReadFrom(
+                wire.getLife(), number, slot(wire.getThrough()), sessions(wire.getPostponedList()));
     }
 
     private static List<Wire.Session> toWire(List<SessionId> sessions) {
