@@ -218,6 +218,7 @@ class RequestLoopTest {
     void leavesRequestsToThreadsWhenThePeersHaveWaitedLongEnough() throws IOException {
         var other = new Client();
         other.open();
+        onTheLoop(request("GET", lock, ""));
         var onTheLoop = new AtomicInteger();
         coordinator.whenAsked(() -> {
             if (!Thread.currentThread().isVirtual()) {

@@ -3,11 +3,13 @@ package dev.synod.server.rest.http;
 import dev.synod.server.rest.http.DirectRequests.Exchange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -57,8 +59,9 @@ final class RequestLoop {
     /** Only the loop changes it. */
     private final Map<NioSocketWrapper, Connection> connections = new ConcurrentHashMap<>();
 
-    /** The requests that wait for a place, the oldest first. */
-    private final SequencedMap<Connection, DirectRequest> queue = new LinkedHashMap<>();
+    /** The requests that wait for a place: the most important first, and of these the oldest. */
+    private final Map<RequestPriority, SequencedMap<Connection, DirectRequest>> queues =
+            new TreeMap<>(Comparator.reverseOrder());
 
     private volatile boolean isClosed;
     private boolean isQueueTimed;
@@ -121,27 +124,45 @@ final class RequestLoop {
         List.copyOf(connections.values()).forEach(connection -> connection.sweep(now));
     }
 
-    /** Begins the oldest requests while they find a place, and refuses those that have waited long enough. */
-    private void serveQueue() {
-        for (var next = queue.firstEntry(); next != null; next = queue.firstEntry()) {
-            var connection = next.getKey();
-            var request = next.getValue();
-            long left = connection.since + QUEUED_NANOS - System.nanoTime();
-            if (left > 0 && admission.refuses(request.priority(), 0)) {
-                serveQueueAfter(left);
-                return;
-            }
-            queue.remove(connection);
-            connection.work(() -> connection.begin(request));
+    private void serveQueues() {
+        long soonest = Long.MAX_VALUE;
+        for (var queue : queues.values()) {
+            soonest = Math.min(soonest, serve(queue));
+        }
+        if (soonest < Long.MAX_VALUE) {
+            serveQueuesAfter(soonest);
         }
     }
 
-    private void serveQueueAfter(long nanos) {
+    /**
+     * Begins the oldest requests while they find a place, and refuses those that have waited long enough.
+     *
+     * @return the nanoseconds until it must look again; {@link Long#MAX_VALUE} if none is left
+     */
+    private long serve(SequencedMap<Connection, DirectRequest> queue) {
+        for (var next = queue.firstEntry(); next != null; next = queue.firstEntry()) {
+            if (spent >= ROUND_NANOS) {
+                return 0;
+            }
+            var connection = next.getKey();
+            var request = next.getValue();
+            boolean hasPlace = !admission.refuses(request.priority(), 0);
+            long left = connection.since + QUEUED_NANOS - System.nanoTime();
+            if (!hasPlace && left > 0) {
+                return left;
+            }
+            connection.leaveQueue();
+            connection.work(hasPlace ? () -> connection.begin(request) : connection::refuse);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private void serveQueuesAfter(long nanos) {
         if (!isQueueTimed) {
             isQueueTimed = true;
             loop.after(Duration.ofNanos(nanos), () -> {
                 isQueueTimed = false;
-                serveQueue();
+                serveQueues();
             });
         }
     }
@@ -162,6 +183,7 @@ final class RequestLoop {
         private final Optional<EventLoop.Registration> registration;
         private boolean isOwned;
         private Optional<Exchange> running = Optional.empty();
+        private Optional<RequestPriority> queued = Optional.empty();
 
         /** When the last request arrived, began or ended. */
         private long since;
@@ -182,7 +204,7 @@ final class RequestLoop {
 
         @Override
         public void readable() {
-            if (running.isPresent() || queue.containsKey(this)) {
+            if (running.isPresent() || queued.isPresent()) {
                 leave();
             } else if (isOwned) {
                 work(this::read);
@@ -223,21 +245,28 @@ final class RequestLoop {
                 leave();
             } else if (admission.refuses(request.get().priority(), 0)) {
                 since = System.nanoTime();
-                queue.put(this, request.get());
-                serveQueueAfter(QUEUED_NANOS);
+                queued = Optional.of(request.get().priority());
+                queues.computeIfAbsent(queued.get(), first -> new LinkedHashMap<>()).put(this, request.get());
+                serveQueuesAfter(QUEUED_NANOS);
             } else {
                 begin(request.get());
             }
         }
 
+        private void leaveQueue() {
+            queued.map(queues::get).ifPresent(queue -> queue.remove(this));
+            queued = Optional.empty();
+        }
+
+        private void refuse() {
+            since = System.nanoTime();
+            if (!admission.refuse(socket)) {
+                abort();
+            }
+        }
+
         private void begin(DirectRequest request) throws IOException {
             since = System.nanoTime();
-            if (admission.refuses(request.priority(), 0)) {
-                if (!admission.refuse(socket)) {
-                    abort();
-                }
-                return;
-            }
             running = direct.readDeferred(request)
                     .flatMap(call -> direct.begin(call, socket, admission, Optional.empty()));
             if (running.isEmpty()) {
@@ -264,7 +293,7 @@ final class RequestLoop {
         private void answered(Exchange exchange) {
             if (running.orElse(null) == exchange) {
                 work(() -> goOn(exchange));
-                serveQueue();
+                serveQueues();
             }
         }
 
@@ -274,7 +303,7 @@ final class RequestLoop {
                 return;
             }
             isOwned = false;
-            queue.remove(this);
+            leaveQueue();
             since = System.nanoTime();
             registration.ifPresent(added -> added.pause().run());
             running.ifPresentOrElse(

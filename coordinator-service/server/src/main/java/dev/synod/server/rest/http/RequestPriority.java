@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * How important a request is while this instance has more requests than places. Each kind leaves some places to the
- * more important ones.
+ * more important ones, which come later here.
  */
 enum RequestPriority {
     /** Waits for a change: it can as well wait at its client. */
