@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * A lock that is held, or the lead of an election. Used by one thread at a time.
  *
  * <p>The holder gives up before the cluster does. It counts the TTL from the moment at which it sent the last answered
- * renewal, and subtracts what a slow clock could cost.
+ * renewal, and subtracts what a slow clock could cost, and some time to stop its program.
  */
 abstract class RenewedLease {
 
@@ -22,6 +22,9 @@ abstract class RenewedLease {
 
     /** One twentieth, 5 %: how much slower this machine's clock may run than the president's. */
     private static final int RATE_BOUND = 20;
+
+    /** On a busy machine, it took two thirds of a second until a program had handled its signal. */
+    private static final Duration TO_STOP = Duration.ofSeconds(1);
 
     static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
@@ -84,7 +87,13 @@ abstract class RenewedLease {
 
     /** The time until the holder must give up. No request for a renewal may take longer. */
     final Duration left() {
-        return ttl.minus(ttl.dividedBy(RATE_BOUND)).minus(sinceRenewal());
+        return lasting(ttl).minus(sinceRenewal());
+    }
+
+    /** How long a renewal lasts for the holder. A short TTL leaves less time to stop, because renewals need it. */
+    static Duration lasting(Duration ttl) {
+        var toStop = ttl.compareTo(TO_STOP) > 0 ? shortest(TO_STOP, ttl.minus(TO_STOP).dividedBy(3)) : Duration.ZERO;
+        return ttl.minus(ttl.dividedBy(RATE_BOUND)).minus(toStop);
     }
 
     /** Renews once. Returns why the lease is lost; empty if it is not. */

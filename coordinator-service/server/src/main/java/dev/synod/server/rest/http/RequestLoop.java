@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a time, and only
  * the owner reads, writes or closes it.
  *
- * <p>A request that finds no place waits briefly for one, in its socket's buffer. A refusal costs a third as much as an
- * answer, mostly in the kernel. So clients that are refused at once and ask again would take most of the time.
+ * <p>A request that finds no place waits briefly for one, in its socket's buffer. A refusal takes the kernel as long as
+ * an answer. So clients that are refused at once and ask again would take most of the time.
  */
 final class RequestLoop {
 
