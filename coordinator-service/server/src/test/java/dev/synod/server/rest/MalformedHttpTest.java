@@ -125,8 +125,13 @@ class MalformedHttpTest {
     /** Tomcat serves each request that asks to close its connection, and the others if they are unusual. */
     @Test
     void isRefusedAlikeWithAndWithoutTomcat() throws IOException {
-        String usual = "|GET |/v1/locks/a|?|consistency=local| HTTP/1.1|\r\nConnection: %s\r\n"
-                + "Host: |localhost|:7171|\r\n|Some|: |thing|\r\n|\r\n";
+        String usual = """
+                |GET |/v1/locks/a|?|consistency=local| HTTP/1.1|\r
+                Connection: %s\r
+                Host: |localhost|:7171|\r
+                |Some|: |thing|\r
+                |\r
+                """;
         var requests = new ArrayList<String>();
         for (int at = usual.indexOf('|'); at >= 0; at = usual.indexOf('|', at + 1)) {
             for (char odd : "\0\t\013\r\037 \"&(-.9:;=@[_a\177\377".toCharArray()) {
