@@ -174,7 +174,7 @@ class RequestLoopTest {
     void letsARequestWaitBrieflyForAPlace() {
         Eventually.await("the loop has the request", () -> {
             onTheLoop(request("GET", lock, ""));
-            var places = new TakenPlaces(server.getWebServer());
+            var places = new TakenPlaces(server);
             var freed = new CompletableFuture<Boolean>();
             loop.soon(() -> {
                 client.send(request("GET", lock, ""));
@@ -191,7 +191,7 @@ class RequestLoopTest {
     @Test
     void refusesARequestThatGetsNoPlaceAndServesMoreImportantOnes() {
         String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
-        try (var _ = new TakenPlaces(server.getWebServer())) {
+        try (var _ = new TakenPlaces(server)) {
             int before = coordinator.asked();
             assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "overloaded", "Retry-After");
             assertThat(coordinator.asked()).isEqualTo(before);
@@ -203,7 +203,7 @@ class RequestLoopTest {
     @Test
     void keepsTheOrderIfARequestComesWhileAnotherWaitsForAPlace() {
         String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
-        try (var _ = new TakenPlaces(server.getWebServer())) {
+        try (var _ = new TakenPlaces(server)) {
             client.send(request("GET", lock, ""));
             awaitARound();
             client.send(keepAlive);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.boot.tomcat.TomcatWebServer;
-import org.springframework.boot.web.server.WebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** Takes all places that a server has for ordinary requests, as many clients would. */
@@ -16,8 +16,9 @@ public final class TakenPlaces implements AutoCloseable {
 
     private final List<ServedConnection> taken = new ArrayList<>();
 
-    public TakenPlaces(WebServer server) {
-        var valve = Stream.of(((TomcatWebServer) server).getTomcat().getEngine().getPipeline().getValves())
+    public TakenPlaces(WebServerApplicationContext context) {
+        var server = (TomcatWebServer) Objects.requireNonNull(context.getWebServer());
+        var valve = Stream.of(server.getTomcat().getEngine().getPipeline().getValves())
                 .filter(AdmissionValve.class::isInstance)
                 .findFirst()
                 .orElseThrow();
