@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.Answer;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
-import dev.synod.server.rest.http.EventLoop;
 import dev.synod.server.rest.http.TakenPlaces;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -38,12 +36,13 @@ class RequestLoopTest {
     private ScriptedCoordinator coordinator;
 
     @Autowired
-    private EventLoop loop;
+    private StoppableLoop loop;
 
     @Autowired
     private WebServerApplicationContext server;
 
     private final String lock = "/v1/locks/" + Http.unique("lock");
+    private final List<Socket> sockets = new ArrayList<>();
     private final Client client = new Client();
 
     @BeforeEach
@@ -53,7 +52,10 @@ class RequestLoopTest {
 
     @AfterEach
     void close() throws IOException {
-        client.socket.close();
+        loop.resume();
+        for (var socket : sockets) {
+            socket.close();
+        }
         coordinator.forget();
     }
 
@@ -92,7 +94,7 @@ class RequestLoopTest {
         String whole = request("GET", lock, "");
 
         client.send(whole.substring(0, 10));
-        awaitARound();
+        loop.awaitARound();
         client.send(whole.substring(10));
         assertThat(client.answer()).contains(" 200 ");
 
@@ -109,7 +111,7 @@ class RequestLoopTest {
         client.send(request("GET", lock, ""));
         Eventually.await("the first request waits", () -> coordinator.asked() > before);
         client.send(request("GET", lock + "/check?fencingToken=1", ""));
-        awaitARound();
+        loop.awaitARound();
 
         late.complete(new Answer.NoQuorum<>());
 
@@ -169,23 +171,55 @@ class RequestLoopTest {
                 .contains(" 400 ");
     }
 
-    /** The place becomes free after the loop has read the request. On a busy machine, Tomcat may have it instead. */
     @Test
     void letsARequestWaitBrieflyForAPlace() {
-        Eventually.await("the loop has the request", () -> {
-            onTheLoop(request("GET", lock, ""));
-            var places = new TakenPlaces(server);
-            var freed = new CompletableFuture<Boolean>();
-            loop.soon(() -> {
-                client.send(request("GET", lock, ""));
-                loop.after(Duration.ZERO, () -> {
-                    places.close();
-                    freed.complete(true);
-                });
-            });
-            freed.join();
-            return client.answer().contains(" 200 ") && !coordinator.lastThread().isVirtual();
-        });
+        var other = stopTheTime();
+        try (var _ = new TakenPlaces(server)) {
+            other.sendToTheLoop(request("GET", lock, ""));
+            loop.advance(Duration.ofMillis(50));
+            assertThat(other.answer()).contains(" 503 ");
+
+            client.sendToTheLoop(request("GET", lock, ""));
+            loop.advance(Duration.ofMillis(20));
+            loop.awaitARound();
+        }
+        loop.advance(Duration.ofMillis(30));
+
+        assertThat(client.answer()).contains(" 200 ");
+        assertThat(coordinator.lastThread().isVirtual()).isFalse();
+    }
+
+    @Test
+    void givesAFreePlaceToAMoreImportantRequestAlthoughAnotherCameFirst() {
+        String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
+        var other = stopTheTime();
+        var read = beginARead();
+        try (var _ = new TakenPlaces(server)) {
+            try (var _ = TakenPlaces.ofKeepAlives(server)) {
+                client.sendToTheLoop(request("GET", lock, ""));
+                other.sendToTheLoop(keepAlive);
+            }
+
+            read.complete(new Answer.NoQuorum<>());
+
+            assertThat(other.answer()).contains(" 200 ");
+        }
+    }
+
+    /** The first of the two takes longer than a round may. */
+    @Test
+    void keepsARequestInTheQueueUntilTheNextRound() {
+        var other = stopTheTime();
+        var read = beginARead();
+        try (var _ = new TakenPlaces(server)) {
+            List.of(client, other).forEach(each -> each.sendToTheLoop(request("GET", lock, "")));
+        }
+        var onTheLoop = countSlowRequestsOnTheLoop();
+
+        read.complete(new Answer.NoQuorum<>());
+
+        assertThat(List.of(client.answer(), other.answer())).allMatch(answer -> answer.contains(" 200 "));
+        assertThat(onTheLoop).hasValue(2);
     }
 
     @Test
@@ -205,7 +239,7 @@ class RequestLoopTest {
         String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
         try (var _ = new TakenPlaces(server)) {
             client.send(request("GET", lock, ""));
-            awaitARound();
+            loop.awaitARound();
             client.send(keepAlive);
 
             assertThat(client.answer()).contains(" 503 ");
@@ -215,24 +249,26 @@ class RequestLoopTest {
 
     /** Both requests arrive in one round, and the first takes longer than a round may. */
     @Test
-    void leavesRequestsToThreadsWhenThePeersHaveWaitedLongEnough() throws IOException {
-        var other = new Client();
-        other.open();
-        onTheLoop(request("GET", lock, ""));
-        var onTheLoop = new AtomicInteger();
-        coordinator.whenAsked(() -> {
-            if (!Thread.currentThread().isVirtual()) {
-                onTheLoop.incrementAndGet();
-                long end = System.nanoTime() + Duration.ofMillis(30).toNanos();
-                Eventually.await("the end of a round", () -> System.nanoTime() - end > 0);
-            }
-        });
+    void leavesRequestsToThreadsWhenThePeersHaveWaitedLongEnough() {
+        var other = stopTheTime();
+        var onTheLoop = countSlowRequestsOnTheLoop();
 
         loop.soon(() -> List.of(client, other).forEach(each -> each.send(request("GET", lock, ""))));
 
         assertThat(List.of(client.answer(), other.answer())).allMatch(answer -> answer.contains(" 200 "));
-        assertThat(onTheLoop).hasValueLessThan(2);
-        other.socket.close();
+        assertThat(onTheLoop).hasValue(1);
+    }
+
+    /** From now on, each request that the loop begins takes 30 ms of its time. */
+    private AtomicInteger countSlowRequestsOnTheLoop() {
+        var count = new AtomicInteger();
+        coordinator.whenAsked(() -> {
+            if (!Thread.currentThread().isVirtual()) {
+                count.incrementAndGet();
+                loop.advance(Duration.ofMillis(30));
+            }
+        });
+        return count;
     }
 
     /** Each request is sent when the node has the one before, until the system's buffers have no room for answers. */
@@ -248,11 +284,11 @@ class RequestLoopTest {
             assertThat(sent).as("requests whose answers were all taken").isLessThan(20_000);
             int before = coordinator.asked();
             client.send(request("GET", lock + "?consistency=local", ""));
-            awaitARound();
+            loop.awaitARound();
             isRead = coordinator.asked() > before || isAskedSoon(before);
         }
 
-        awaitARound();
+        loop.awaitARound();
         var answers = new ArrayList<String>();
         while (answers.size() < sent) {
             answers.add(client.answer());
@@ -269,18 +305,34 @@ class RequestLoopTest {
 
     /** Repeats a request until the loop has begun it; on a busy machine, it leaves some to threads. */
     private String onTheLoop(String request) {
+        return onTheLoop(client, request);
+    }
+
+    private String onTheLoop(Client sender, String request) {
         var answers = new ArrayList<String>();
         Eventually.await(
                 "the loop serves " + request,
-                () -> answers.add(client.ask(request)) && !coordinator.lastThread().isVirtual());
+                () -> answers.add(sender.ask(request)) && !coordinator.lastThread().isVirtual());
         return answers.getLast();
     }
 
-    /** Fails if the loop is blocked. */
-    private void awaitARound() {
-        var done = new CompletableFuture<Boolean>();
-        loop.soon(() -> loop.after(Duration.ZERO, () -> done.complete(true)));
-        done.orTimeout(10, TimeUnit.SECONDS).join();
+    /** Stops the loop's time, and returns another connection. The loop then has both, and keeps them. */
+    private Client stopTheTime() {
+        loop.stop();
+        onTheLoop(request("GET", lock, ""));
+        var other = new Client();
+        other.open();
+        return other;
+    }
+
+    /** Sends a request that the loop begins, and whose answer the test gives. */
+    private CompletableFuture<Answer<?>> beginARead() {
+        var reader = new Client();
+        reader.open();
+        var late = new CompletableFuture<Answer<?>>();
+        coordinator.answerNext(Asked.READ, late);
+        reader.sendToTheLoop(request("GET", lock, ""));
+        return late;
     }
 
     private static String of(String session, String wait) {
@@ -298,6 +350,7 @@ class RequestLoopTest {
         private final Socket socket = new Socket();
 
         void open() {
+            sockets.add(socket);
             try {
                 socket.setReceiveBufferSize(4 << 10);
                 socket.connect(new InetSocketAddress("localhost", http.port()));
@@ -306,7 +359,14 @@ class RequestLoopTest {
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
-            onTheLoop(request("GET", lock, ""));
+            onTheLoop(this, request("GET", lock, ""));
+        }
+
+        /** Returns when the loop has read the request. */
+        void sendToTheLoop(String request) {
+            send(request);
+            loop.awaitARound();
+            loop.awaitARound();
         }
 
         String ask(String request) {

@@ -9,9 +9,7 @@ import dev.synod.node.NodeSettings;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.cluster.ClusterSettings;
-import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.wiring.MachineClock;
-import dev.synod.server.wiring.TransportEventLoop;
 import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -69,8 +67,8 @@ class ServerUnderTest {
     }
 
     @Bean
-    TransportEventLoop eventLoop() {
-        return new TransportEventLoop(new NettyEventLoop());
+    StoppableLoop eventLoop() {
+        return new StoppableLoop();
     }
 
     @Bean

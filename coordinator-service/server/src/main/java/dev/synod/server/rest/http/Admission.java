@@ -117,8 +117,13 @@ public final class Admission {
     /** Notes how long a request took, if it did not wait for a change. */
     void served(ServedConnection connection, RequestPriority priority) {
         if (priority == RequestPriority.ORDINARY && !connection.hasWaited()) {
-            ordinary.onSample(connection.began(), System.nanoTime() - connection.began(), places.taken(), false);
+            took(System.nanoTime() - connection.began());
         }
+    }
+
+    /** Notes how many nanoseconds an ordinary request took. */
+    void took(long nanos) {
+        ordinary.onSample(0, nanos, places.taken(), false);
     }
 
     void disconnectLate() {

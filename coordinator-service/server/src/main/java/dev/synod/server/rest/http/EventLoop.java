@@ -14,6 +14,11 @@ public interface EventLoop {
     /** Runs the work after a delay, and not before the loop has looked at all sockets again. */
     void after(Duration delay, Runnable work);
 
+    /** The clock of {@link #after}, as {@link System#nanoTime}. */
+    default long nanos() {
+        return System.nanoTime();
+    }
+
     /** Adds a socket, which is paused at first; empty if it is closed. Call this in the loop's thread. */
     Optional<Registration> register(SelectableChannel socket, Reader reader);
 

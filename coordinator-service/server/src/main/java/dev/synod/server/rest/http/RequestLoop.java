@@ -120,7 +120,7 @@ final class RequestLoop {
     }
 
     private void sweep() {
-        long now = System.nanoTime();
+        long now = loop.nanos();
         List.copyOf(connections.values()).forEach(connection -> connection.sweep(now));
     }
 
@@ -147,7 +147,7 @@ final class RequestLoop {
             var connection = next.getKey();
             var request = next.getValue();
             boolean hasPlace = !admission.refuses(request.priority(), 0);
-            long left = connection.since + QUEUED_NANOS - System.nanoTime();
+            long left = connection.since + QUEUED_NANOS - loop.nanos();
             if (!hasPlace && left > 0) {
                 return left;
             }
@@ -170,7 +170,7 @@ final class RequestLoop {
     /** Counts the time since {@code began}. A round ends when the loop has looked at all sockets again. */
     private void spend(long began) {
         long before = spent;
-        spent += System.nanoTime() - began;
+        spent += loop.nanos() - began;
         if (before < ROUND_NANOS / 4 && spent >= ROUND_NANOS / 4) {
             loop.after(Duration.ZERO, () -> spent = 0);
         }
@@ -195,7 +195,7 @@ final class RequestLoop {
         }
 
         private void listen() {
-            since = System.nanoTime();
+            since = loop.nanos();
             isOwned = true;
             if (registration.filter(added -> added.listen().getAsBoolean()).isEmpty()) {
                 ended();
@@ -217,7 +217,7 @@ final class RequestLoop {
                 leave();
                 return;
             }
-            long began = System.nanoTime();
+            long began = loop.nanos();
             try {
                 work.run();
             } catch (IOException gone) {
@@ -244,7 +244,7 @@ final class RequestLoop {
             if (request.isEmpty()) {
                 leave();
             } else if (admission.refuses(request.get().priority(), 0)) {
-                since = System.nanoTime();
+                since = loop.nanos();
                 queued = Optional.of(request.get().priority());
                 queues.computeIfAbsent(queued.get(), first -> new LinkedHashMap<>()).put(this, request.get());
                 serveQueuesAfter(QUEUED_NANOS);
@@ -259,14 +259,14 @@ final class RequestLoop {
         }
 
         private void refuse() {
-            since = System.nanoTime();
+            since = loop.nanos();
             if (!admission.refuse(socket)) {
                 abort();
             }
         }
 
         private void begin(DirectRequest request) throws IOException {
-            since = System.nanoTime();
+            since = loop.nanos();
             running = direct.readDeferred(request)
                     .flatMap(call -> direct.begin(call, socket, admission, Optional.empty()));
             if (running.isEmpty()) {
@@ -283,7 +283,7 @@ final class RequestLoop {
                 var _ = awaited.get().whenComplete((_, _) -> loop.soon(() -> answered(exchange)));
             } else if (exchange.endAtOnce()) {
                 running = Optional.empty();
-                since = System.nanoTime();
+                since = loop.nanos();
             } else {
                 leave();
             }
@@ -304,7 +304,7 @@ final class RequestLoop {
             }
             isOwned = false;
             leaveQueue();
-            since = System.nanoTime();
+            since = loop.nanos();
             registration.ifPresent(added -> added.pause().run());
             running.ifPresentOrElse(
                     exchange -> Thread.startVirtualThread(() -> endInThread(exchange)), () -> giveBack.accept(socket));

@@ -15,14 +15,9 @@ class AdmissionTest {
     /** Keep-alives wait for each other, so 10,000 sessions always have some 70 places at each of three nodes. */
     @Test
     void keepAlivesDoNotUseUpThePlacesThatAreLeftAfterSlowRequests() {
-        var slow = enter(RequestPriority.ORDINARY, 1).getFirst();
-        while (System.nanoTime() - slow.began() < Duration.ofMillis(80).toNanos()) {
-            Thread.onSpinWait();
-        }
         for (int i = 0; i < 100; i++) {
-            admission.served(slow, RequestPriority.ORDINARY);
+            admission.took(Duration.ofMillis(80).toNanos());
         }
-        slow.leave();
 
         var keepAlives = enter(RequestPriority.KEEPING, 100);
         var ordinary = enter(RequestPriority.ORDINARY, 1_000);

@@ -17,6 +17,10 @@ public final class TakenPlaces implements AutoCloseable {
     private final List<ServedConnection> taken = new ArrayList<>();
 
     public TakenPlaces(WebServerApplicationContext context) {
+        this(context, RequestPriority.ORDINARY);
+    }
+
+    private TakenPlaces(WebServerApplicationContext context, RequestPriority priority) {
         var server = (TomcatWebServer) Objects.requireNonNull(context.getWebServer());
         var valve = Stream.of(server.getTomcat().getEngine().getPipeline().getValves())
                 .filter(AdmissionValve.class::isInstance)
@@ -25,11 +29,16 @@ public final class TakenPlaces implements AutoCloseable {
         var admission = (Admission) Objects.requireNonNull(ReflectionTestUtils.getField(valve, "admission"));
         do {
             taken.add(new ServedConnection(() -> null));
-        } while (admission.enter(taken.getLast(), RequestPriority.ORDINARY));
+        } while (admission.enter(taken.getLast(), priority));
         for (int i = 0; i < ANSWERED; i++) {
             taken.add(new ServedConnection(() -> null));
             admission.enter(taken.getLast(), RequestPriority.OPERATING);
         }
+    }
+
+    /** Takes the places for keep-alives too. */
+    public static TakenPlaces ofKeepAlives(WebServerApplicationContext context) {
+        return new TakenPlaces(context, RequestPriority.KEEPING);
     }
 
     @Override
