@@ -1,6 +1,6 @@
 # The image of a coordinator, voter or observer. `./synod image` builds it; by hand it is mvn package, then
 #   docker build --tag synod/coordinator:0.1.0 .
-# Its layers follow from the jar alone, but for the cache of classes: that remembers a run, and so comes last.
+# Its layers follow from the jar alone, but for the caches of classes: they remember a run, and so come last.
 ARG JAVA=eclipse-temurin:25-jre
 
 FROM $JAVA AS unpacked
@@ -23,10 +23,10 @@ WORKDIR /var/lib/synod
 
 FROM coordinator-without-cache AS trained
 COPY docker/train /tmp/
-RUN sh /tmp/train /tmp/classes.aot
+RUN sh /tmp/train /tmp/caches
 
 FROM coordinator-without-cache AS coordinator
-COPY --from=trained /tmp/classes.aot /opt/synod/classes.aot
+COPY --from=trained /tmp/caches/ /opt/synod/
 VOLUME /var/lib/synod
 EXPOSE 7171 7172 7173
 HEALTHCHECK --interval=5s --timeout=20s --start-period=300s CMD ["synod", "health"]

@@ -214,6 +214,15 @@ class LauncherTest {
 
         assertThat(launcher.find() && image.find()).isTrue();
         assertThat(launcher.group(1)).isEqualTo(image.group(1));
+        assertThat(optionsForProfiles(root.resolve("docker/synod")))
+                .isNotEmpty()
+                .isEqualTo(optionsForProfiles(root.resolve("synod")));
+    }
+
+    private static List<String> optionsForProfiles(Path script) throws IOException {
+        return Files.readAllLines(script).stream()
+                .filter(line -> line.contains("profiled=") || line.startsWith("for package "))
+                .toList();
     }
 
     @Test
