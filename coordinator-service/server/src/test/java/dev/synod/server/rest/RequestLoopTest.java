@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,21 +173,51 @@ class RequestLoopTest {
     }
 
     @Test
-    void letsARequestWaitBrieflyForAPlace() {
+    void letsARequestWaitForAPlaceForHalfASecond() {
         var other = stopTheTime();
         try (var _ = new TakenPlaces(server)) {
             other.sendToTheLoop(request("GET", lock, ""));
-            loop.advance(Duration.ofMillis(50));
-            assertThat(other.answer()).contains(" 503 ");
-
+            loop.advance(Duration.ofMillis(100));
             client.sendToTheLoop(request("GET", lock, ""));
-            loop.advance(Duration.ofMillis(20));
+
+            loop.advance(Duration.ofMillis(400));
+            assertThat(other.answer()).contains(" 503 ", "overloaded", "Retry-After");
             loop.awaitARound();
         }
-        loop.advance(Duration.ofMillis(30));
+        loop.advance(Duration.ofMillis(25));
 
         assertThat(client.answer()).contains(" 200 ");
         assertThat(coordinator.lastThread().isVirtual()).isFalse();
+    }
+
+    @Test
+    void refusesARequestAtOnceIfTheQueueIsFull() {
+        var last = stopTheTime();
+        var waiting = Stream.generate(this::connected).limit(2 * TakenPlaces.FEWEST).toList();
+        try (var _ = TakenPlaces.afterSlowRequests(server)) {
+            waiting.forEach(each -> each.sendToTheLoop(request("GET", lock, "")));
+
+            assertThat(last.ask(request("GET", lock, ""))).contains(" 503 ");
+        }
+        loop.advance(Duration.ofMillis(25));
+
+        assertThat(waiting).allMatch(each -> each.answer().contains(" 200 "));
+    }
+
+    @Test
+    void letsANewClientJoinTheQueueAfterItWasRefused() {
+        stopTheTime();
+        var late = new Client();
+        late.connect();
+        try (var _ = new TakenPlaces(server)) {
+            int before = loop.registered();
+            assertThat(late.ask(request("GET", lock, ""))).contains(" 503 ");
+            Eventually.await("the loop has the connection", () -> loop.registered() > before);
+            late.sendToTheLoop(request("GET", lock, ""));
+        }
+        loop.advance(Duration.ofMillis(25));
+
+        assertThat(late.answer()).contains(" 200 ");
     }
 
     @Test
@@ -223,23 +254,10 @@ class RequestLoopTest {
     }
 
     @Test
-    void refusesARequestThatGetsNoPlaceAndServesMoreImportantOnes() {
-        String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
-        try (var _ = new TakenPlaces(server)) {
-            int before = coordinator.asked();
-            assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "overloaded", "Retry-After");
-            assertThat(coordinator.asked()).isEqualTo(before);
-            assertThat(client.ask(keepAlive)).contains(" 200 ");
-        }
-        assertThat(client.ask(request("GET", lock, ""))).contains(" 200 ");
-    }
-
-    @Test
     void keepsTheOrderIfARequestComesWhileAnotherWaitsForAPlace() {
         String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
         try (var _ = new TakenPlaces(server)) {
-            client.send(request("GET", lock, ""));
-            loop.awaitARound();
+            client.sendToTheLoop(request("GET", lock, ""));
             client.send(keepAlive);
 
             assertThat(client.answer()).contains(" 503 ");
@@ -320,6 +338,10 @@ class RequestLoopTest {
     private Client stopTheTime() {
         loop.stop();
         onTheLoop(request("GET", lock, ""));
+        return connected();
+    }
+
+    private Client connected() {
         var other = new Client();
         other.open();
         return other;
@@ -327,8 +349,7 @@ class RequestLoopTest {
 
     /** Sends a request that the loop begins, and whose answer the test gives. */
     private CompletableFuture<Answer<?>> beginARead() {
-        var reader = new Client();
-        reader.open();
+        var reader = connected();
         var late = new CompletableFuture<Answer<?>>();
         coordinator.answerNext(Asked.READ, late);
         reader.sendToTheLoop(request("GET", lock, ""));
@@ -350,6 +371,11 @@ class RequestLoopTest {
         private final Socket socket = new Socket();
 
         void open() {
+            connect();
+            onTheLoop(this, request("GET", lock, ""));
+        }
+
+        void connect() {
             sockets.add(socket);
             try {
                 socket.setReceiveBufferSize(4 << 10);
@@ -359,7 +385,6 @@ class RequestLoopTest {
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
-            onTheLoop(this, request("GET", lock, ""));
         }
 
         /** Returns when the loop has read the request. */

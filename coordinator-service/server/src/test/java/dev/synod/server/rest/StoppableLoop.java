@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real event loop whose time a test can stop and move. */
 final class StoppableLoop implements EventLoop, AutoCloseable {
@@ -18,6 +19,7 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
 
     private final TransportEventLoop real = new TransportEventLoop(new NettyEventLoop());
     private final List<Timer> held = new ArrayList<>();
+    private final AtomicInteger registered = new AtomicInteger();
     private boolean isStopped;
 
     /** The time while it is stopped; otherwise its distance from the system's. */
@@ -50,6 +52,11 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
         var done = new CompletableFuture<Boolean>();
         soon(() -> after(Duration.ZERO, () -> done.complete(true)));
         done.orTimeout(10, TimeUnit.SECONDS).join();
+    }
+
+    /** How many sockets were added so far. */
+    int registered() {
+        return registered.get();
     }
 
     @Override
@@ -85,6 +92,7 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
 
     @Override
     public Optional<Registration> register(SelectableChannel socket, Reader reader) {
+        registered.incrementAndGet();
         return real.register(socket, reader);
     }
 

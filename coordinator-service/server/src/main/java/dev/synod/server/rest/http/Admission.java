@@ -74,6 +74,11 @@ public final class Admission {
         return priority == RequestPriority.ORDINARY ? Math.min(share, ordinary.getLimit() + keeping.get()) : share;
     }
 
+    /** How many such requests may wait for a place. The last of them waits about twice as long as a request takes. */
+    int longestQueue(RequestPriority priority) {
+        return 2 * most(priority);
+    }
+
     /** Takes a place for the connection's next request; false if there is none. */
     boolean enter(ServedConnection connection, RequestPriority priority) {
         boolean hasEntered = connection.enter(places, most(priority), 0);

@@ -20,7 +20,7 @@ public record HeapLimits(int connections, int requests, int sending, int incompl
     private static final int OWN_BYTES = 24 << 20;
 
     /** Tomcat's buffers of a socket (see {@link WatchedProtocol}), and other memory per connection. */
-    private static final int CONNECTION_BYTES = 6 << 10;
+    static final int CONNECTION_BYTES = 6 << 10;
 
     /** With TLS, each of four buffers has room for a record of 16 KiB. */
     private static final int ENCRYPTED_BYTES = 70 << 10;

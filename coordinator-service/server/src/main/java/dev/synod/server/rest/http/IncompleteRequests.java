@@ -178,7 +178,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return false;
             }
             if (refuse(nio, request.get(), comingWhole.size())) {
-                awaitNext(nio);
+                awaitNextAfterRefusal(nio);
                 return true;
             }
             comingWhole.add(socket);
@@ -212,7 +212,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return Next.TOMCAT;
             }
             if (refuse(socket, request.get(), 0)) {
-                return awaitNext(socket);
+                return awaitNextAfterRefusal(socket);
             }
             var call = socket.getSocket() instanceof SecureNioChannel
                     ? Optional.<DirectRequests.Call>empty()
@@ -319,6 +319,14 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             socket.close();
         }
         return isRefused;
+    }
+
+    /** The loop's queue gets the places that become free. So a client that stayed here would always be refused. */
+    private Next awaitNextAfterRefusal(NioSocketWrapper socket) {
+        boolean isBorrowed = !socket.isClosed()
+                && !(socket.getSocket() instanceof SecureNioChannel)
+                && loop.filter(created -> created.borrow(socket)).isPresent();
+        return isBorrowed ? Next.SENDING : awaitNext(socket);
     }
 
     private Next awaitNext(NioSocketWrapper socket) {

@@ -41,7 +41,6 @@ final class RequestFrame {
 
     private boolean isChunked;
     private boolean isExpecting;
-    private boolean isLast;
 
     /** What {@code Content-Length} says; empty if there is none. */
     private @Nullable Integer length;
@@ -82,7 +81,7 @@ final class RequestFrame {
     Optional<DirectRequest> request() {
         int body = length == null ? 0 : length;
         // If the length is told in any other way, only Tomcat may decide where the request ends.
-        boolean isOne = isWhole && isPlain && !isExpecting && !isLast && buffer.position() - at == body;
+        boolean isOne = isWhole && isPlain && !isExpecting && buffer.position() - at == body;
         if (!isOne) {
             return Optional.empty();
         }
@@ -139,7 +138,7 @@ final class RequestFrame {
         }
         switch (colon - begin) {
             case 6 -> isExpecting |= isNamed("expect", begin);
-            case 10 -> isLast |= isNamed("connection", begin) && says("close", colon, end);
+            case 10 -> isPlain &= !(isNamed("connection", begin) && says("close", colon, end));
             case 14 -> {
                 if (isNamed("content-length", begin)) {
                     readLength(colon + 1, end);

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a time, and only
  * the owner reads, writes or closes it.
  *
- * <p>A request that finds no place waits briefly for one, in its socket's buffer. A refusal takes the kernel as long as
- * an answer. So clients that are refused at once and ask again would take most of the time.
+ * <p>A request that finds no place waits for one in a short queue, in its socket's buffer. A refusal takes the kernel
+ * as long as an answer. So clients that are refused at once and ask again would take much of the time.
  */
 final class RequestLoop {
 
@@ -47,8 +47,11 @@ final class RequestLoop {
     /** The most time for requests before the loop reads from the peers again. Threads do the rest. */
     private static final long ROUND_NANOS = Duration.ofMillis(25).toNanos();
 
-    /** How long a request waits for a place before it is refused. */
-    private static final long QUEUED_NANOS = Duration.ofMillis(25).toNanos();
+    /** How long a request waits for a place before it is refused. That happens only if the node hardly answers. */
+    private static final long QUEUED_NANOS = Duration.ofMillis(500).toNanos();
+
+    /** How often the queues are looked at, because threads free places too. */
+    private static final Duration QUEUES_EVERY = Duration.ofMillis(25);
 
     private final EventLoop loop;
     private final DirectRequests direct;
@@ -125,42 +128,28 @@ final class RequestLoop {
     }
 
     private void serveQueues() {
-        long soonest = Long.MAX_VALUE;
-        for (var queue : queues.values()) {
-            soonest = Math.min(soonest, serve(queue));
-        }
-        if (soonest < Long.MAX_VALUE) {
-            serveQueuesAfter(soonest);
-        }
+        queues.values().forEach(this::serve);
+        serveQueuesLater();
     }
 
-    /**
-     * Begins the oldest requests while they find a place, and refuses those that have waited long enough.
-     *
-     * @return the nanoseconds until it must look again; {@link Long#MAX_VALUE} if none is left
-     */
-    private long serve(SequencedMap<Connection, DirectRequest> queue) {
-        for (var next = queue.firstEntry(); next != null; next = queue.firstEntry()) {
-            if (spent >= ROUND_NANOS) {
-                return 0;
-            }
+    /** Begins the oldest requests while they find a place, and refuses those that have waited too long. */
+    private void serve(SequencedMap<Connection, DirectRequest> queue) {
+        for (var next = queue.firstEntry(); next != null && spent < ROUND_NANOS; next = queue.firstEntry()) {
             var connection = next.getKey();
             var request = next.getValue();
             boolean hasPlace = !admission.refuses(request.priority(), 0);
-            long left = connection.since + QUEUED_NANOS - loop.nanos();
-            if (!hasPlace && left > 0) {
-                return left;
+            if (!hasPlace && loop.nanos() - connection.since < QUEUED_NANOS) {
+                return;
             }
             connection.leaveQueue();
             connection.work(hasPlace ? () -> connection.begin(request) : connection::refuse);
         }
-        return Long.MAX_VALUE;
     }
 
-    private void serveQueuesAfter(long nanos) {
-        if (!isQueueTimed) {
+    private void serveQueuesLater() {
+        if (!isQueueTimed && queues.values().stream().anyMatch(queue -> !queue.isEmpty())) {
             isQueueTimed = true;
-            loop.after(Duration.ofNanos(nanos), () -> {
+            loop.after(QUEUES_EVERY, () -> {
                 isQueueTimed = false;
                 serveQueues();
             });
@@ -172,7 +161,10 @@ final class RequestLoop {
         long before = spent;
         spent += loop.nanos() - began;
         if (before < ROUND_NANOS / 4 && spent >= ROUND_NANOS / 4) {
-            loop.after(Duration.ZERO, () -> spent = 0);
+            loop.after(Duration.ZERO, () -> {
+                spent = 0;
+                serveQueues();
+            });
         }
     }
 
@@ -244,13 +236,22 @@ final class RequestLoop {
             if (request.isEmpty()) {
                 leave();
             } else if (admission.refuses(request.get().priority(), 0)) {
-                since = loop.nanos();
-                queued = Optional.of(request.get().priority());
-                queues.computeIfAbsent(queued.get(), first -> new LinkedHashMap<>()).put(this, request.get());
-                serveQueuesAfter(QUEUED_NANOS);
+                joinQueue(request.get());
             } else {
                 begin(request.get());
             }
+        }
+
+        private void joinQueue(DirectRequest request) {
+            var queue = queues.computeIfAbsent(request.priority(), first -> new LinkedHashMap<>());
+            if (queue.size() >= admission.longestQueue(request.priority())) {
+                refuse();
+                return;
+            }
+            since = loop.nanos();
+            queued = Optional.of(request.priority());
+            queue.put(this, request);
+            serveQueuesLater();
         }
 
         private void leaveQueue() {

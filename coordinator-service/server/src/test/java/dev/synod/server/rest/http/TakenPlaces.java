@@ -1,5 +1,6 @@
 package dev.synod.server.rest.http;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,10 +12,14 @@ import org.springframework.test.util.ReflectionTestUtils;
 /** Takes all places that a server has for ordinary requests, as many clients would. */
 public final class TakenPlaces implements AutoCloseable {
 
+    /** How many places are left after slow requests. */
+    public static final int FEWEST = 64;
+
     /** So many requests may be answered and still have their places, which are free a moment later. */
     private static final int ANSWERED = 4;
 
     private final List<ServedConnection> taken = new ArrayList<>();
+    private final Admission admission;
 
     public TakenPlaces(WebServerApplicationContext context) {
         this(context, RequestPriority.ORDINARY);
@@ -26,7 +31,7 @@ public final class TakenPlaces implements AutoCloseable {
                 .filter(AdmissionValve.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        var admission = (Admission) Objects.requireNonNull(ReflectionTestUtils.getField(valve, "admission"));
+        admission = (Admission) Objects.requireNonNull(ReflectionTestUtils.getField(valve, "admission"));
         do {
             taken.add(new ServedConnection(() -> null));
         } while (admission.enter(taken.getLast(), priority));
@@ -41,8 +46,18 @@ public final class TakenPlaces implements AutoCloseable {
         return new TakenPlaces(context, RequestPriority.KEEPING);
     }
 
+    /** Also lowers the limit to {@link #FEWEST}. */
+    public static TakenPlaces afterSlowRequests(WebServerApplicationContext context) {
+        var places = new TakenPlaces(context);
+        for (int i = 0; i < 100; i++) {
+            places.admission.took(Duration.ofSeconds(1).toNanos());
+        }
+        return places;
+    }
+
     @Override
     public void close() {
+        taken.forEach(each -> admission.took(0)); // each quick request raises the limit by one
         taken.forEach(ServedConnection::leave);
     }
 }
