@@ -242,7 +242,7 @@ public sealed interface Command {
                 throw new IllegalArgumentException(
                         "must have 1 to " + MOST_DRAFTS + " events, not " + drafts.size());
             }
-            int causes = drafts.stream().mapToInt(draft -> draft.causes().size()).sum();
+            int causes = EventDraft.causes(drafts);
             if (causes > MOST_CAUSES) {
                 throw new IllegalArgumentException(
                         "the events must have at most " + MOST_CAUSES + " causes together, not " + causes);

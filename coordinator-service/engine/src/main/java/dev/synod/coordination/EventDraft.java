@@ -19,7 +19,7 @@ public record EventDraft(String type, Optional<String> key, EventContent.Json da
 
     public EventDraft {
         Texts.check("a type", type);
-        if (type.isEmpty() || type.length() > LONGEST_TYPE || type.chars().anyMatch(Character::isISOControl)) {
+        if (type.isEmpty() || type.length() > LONGEST_TYPE || hasControlCharacter(type)) {
             throw new IllegalArgumentException("a type must be 1 to " + LONGEST_TYPE
                     + " characters, no control characters");
         }
@@ -29,6 +29,25 @@ public record EventDraft(String type, Optional<String> key, EventContent.Json da
                     "an event must have at most " + MOST_CAUSES + " causes, not " + causes.size());
         }
         causes = List.copyOf(causes);
+    }
+
+    /** Whether a type has a character that no type may have. */
+    public static boolean hasControlCharacter(String type) {
+        for (int i = 0; i < type.length(); i++) {
+            if (Character.isISOControl(type.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** How many causes these events have together. */
+    public static int causes(List<EventDraft> drafts) {
+        int causes = 0;
+        for (var draft : drafts) {
+            causes += draft.causes.size();
+        }
+        return causes;
     }
 
     private static void checkKey(String key) {

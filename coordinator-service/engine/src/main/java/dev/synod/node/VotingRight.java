@@ -230,10 +230,12 @@ final class VotingRight {
 
     /** Whether the cluster knows another disk by this node's id. This one can never vote under it. */
     boolean isReplaced() {
-        return paxos.isFounded()
-                && configurations()
-                        .flatMap(members -> Optional.ofNullable(members.members().get(self)).stream())
-                        .anyMatch(member -> member.disk().filter(known -> !known.equals(disk)).isPresent());
+        return paxos.isFounded() && (hasOtherDisk(paxos.configuration()) || hasOtherDisk(paxos.governing()));
+    }
+
+    private boolean hasOtherDisk(Configuration members) {
+        var member = members.members().get(self);
+        return member != null && member.disk().filter(known -> !known.equals(disk)).isPresent();
     }
 
     /** Whether this node knows the members of the cluster, and not only whom to contact. */

@@ -31,13 +31,13 @@ public final class EventMapper {
                 event.key(),
                 data(event),
                 event.position().number(),
-                event.causes().stream().map(EventId::toString).toList(),
+                event.causes().isEmpty() ? List.of() : event.causes().stream().map(EventId::toString).toList(),
                 event.stamp(),
                 event.publishedAt());
     }
 
     public List<Event> events(List<StampedEvent> events) {
-        return events.stream().map(this::event).toList();
+        return events.size() == 1 ? List.of(event(events.getFirst())) : events.stream().map(this::event).toList();
     }
 
     /**

@@ -60,7 +60,7 @@ final class EventParser {
             session = session.or(() -> named);
             draft(events.form(), i, event, fields).ifPresent(drafts::add);
         }
-        if (drafts.stream().mapToInt(draft -> draft.causes().size()).sum() > Command.MOST_CAUSES) {
+        if (EventDraft.causes(drafts) > Command.MOST_CAUSES) {
             fields.reject("body", "must have at most " + Command.MOST_CAUSES + " causes in all events together");
         }
         return fields.isValid() ? session.map(its -> new Parsed(its, drafts, events)) : Optional.empty();
@@ -70,7 +70,7 @@ final class EventParser {
             PublishedEvents.Form form, int index, PublishRequest event, RequestValidation fields) {
         String field = form.field(index, "type");
         String type = event.type().orElse("");
-        if (type.isEmpty() || type.chars().anyMatch(Character::isISOControl)) {
+        if (type.isEmpty() || EventDraft.hasControlCharacter(type)) {
             fields.reject(
                     field, "is required: 1 to " + EventDraft.LONGEST_TYPE + " characters, no control characters");
         }

@@ -59,6 +59,11 @@ final class TopicEntry {
         return size(name) + events.stream().mapToLong(EventSize::of).sum();
     }
 
+    /** Returns the last event's instance of a type, if it has that type. The collector then has less to copy. */
+    String sameType(String type) {
+        return !events.isEmpty() && events.getLast().type().equals(type) ? events.getLast().type() : type;
+    }
+
     void add(StampedEvent event) {
         StateInvariant.SEQUENCE_GAPLESS.check(
                 event.sequence() == last + 1, () -> event.id() + " as " + event.sequence() + " of " + name + " after "

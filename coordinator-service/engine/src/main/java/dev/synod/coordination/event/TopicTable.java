@@ -157,7 +157,7 @@ public final class TopicTable {
                 new EventId(stamp.process(), stamp.own()),
                 entry.name(),
                 entry.last() + 1,
-                draft.type(),
+                entry.sameType(draft.type()),
                 draft.key(),
                 draft.data(),
                 moment.position(),

@@ -297,8 +297,10 @@ public class RestConfiguration {
 
         @Override
         public void customize(JsonMapper.Builder builder) {
+            var module = new SimpleModule().addSerializer(VectorClock.class, new ClockSerializer());
+            module.setValueInstantiators(new RecordCreators());
             builder.addMixIn(PublishRequest.class, RawJsonDeserializer.OfEvent.class)
-                    .addModule(new SimpleModule().addSerializer(VectorClock.class, new ClockSerializer()))
+                    .addModule(module)
                     .enable(
                             DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
                             DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
