@@ -221,6 +221,23 @@ class RequestLoopTest {
     }
 
     @Test
+    void leavesSomePlacesToRequestsThatCannotWaitInTheQueue() {
+        stopTheTime();
+        var newcomer = new Client();
+        newcomer.connect();
+        try (var places = new TakenPlaces(server)) {
+            client.sendToTheLoop(request("GET", lock, ""));
+            int before = coordinator.asked();
+            places.freeAFew();
+            loop.advance(Duration.ofMillis(25));
+            loop.awaitARound();
+
+            assertThat(coordinator.asked()).isEqualTo(before);
+            assertThat(newcomer.ask(request("POST", "/v1/sessions", "{\"process\":\"new\"}"))).contains(" 201 ");
+        }
+    }
+
+    @Test
     void givesAFreePlaceToAMoreImportantRequestAlthoughAnotherCameFirst() {
         String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
         var other = stopTheTime();

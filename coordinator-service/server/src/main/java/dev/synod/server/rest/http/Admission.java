@@ -74,6 +74,14 @@ public final class Admission {
         return priority == RequestPriority.ORDINARY ? Math.min(share, ordinary.getLimit() + keeping.get()) : share;
     }
 
+    /**
+     * Whether a request that can wait in a queue must do so. It leaves an eighth of the places to those that cannot.
+     * Otherwise the queue would get each place that becomes free.
+     */
+    boolean mustWait(RequestPriority priority) {
+        return refuses(priority, most(priority) / 8);
+    }
+
     /** How many such requests may wait for a place. The last of them waits about twice as long as a request takes. */
     int longestQueue(RequestPriority priority) {
         return 2 * most(priority);

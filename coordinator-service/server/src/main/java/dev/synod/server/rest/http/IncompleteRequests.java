@@ -321,7 +321,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         return isRefused;
     }
 
-    /** The loop's queue gets the places that become free. So a client that stayed here would always be refused. */
+    /** A client that asks again at once then waits in the loop's queue, and leaves the free places to others. */
     private Next awaitNextAfterRefusal(NioSocketWrapper socket) {
         boolean isBorrowed = !socket.isClosed()
                 && !(socket.getSocket() instanceof SecureNioChannel)

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * Serves the frequent requests on an event loop, usually that of the transport. One thread then reads a request, runs
  * the node's turn, talks to the peers and writes the answer. The reasons are in decision 17.
  *
- * <p>It borrows a connection from Tomcat after such a request, and gives it back as soon as anything is unusual. So
- * Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a time, and only
- * the owner reads, writes or closes it.
+ * <p>It borrows a connection from Tomcat after such a request or a refusal, and gives it back as soon as anything is
+ * unusual. So Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a
+ * time, and only the owner reads, writes or closes it.
  *
  * <p>A request that finds no place waits for one in a short queue, in its socket's buffer. A refusal takes the kernel
  * as long as an answer. So clients that are refused at once and ask again would take much of the time.
@@ -129,6 +129,7 @@ final class RequestLoop {
 
     private void serveQueues() {
         queues.values().forEach(this::serve);
+        queues.values().removeIf(Map::isEmpty);
         serveQueuesLater();
     }
 
@@ -137,7 +138,7 @@ final class RequestLoop {
         for (var next = queue.firstEntry(); next != null && spent < ROUND_NANOS; next = queue.firstEntry()) {
             var connection = next.getKey();
             var request = next.getValue();
-            boolean hasPlace = !admission.refuses(request.priority(), 0);
+            boolean hasPlace = !admission.mustWait(request.priority());
             if (!hasPlace && loop.nanos() - connection.since < QUEUED_NANOS) {
                 return;
             }
@@ -147,7 +148,7 @@ final class RequestLoop {
     }
 
     private void serveQueuesLater() {
-        if (!isQueueTimed && queues.values().stream().anyMatch(queue -> !queue.isEmpty())) {
+        if (!isQueueTimed && !queues.isEmpty()) {
             isQueueTimed = true;
             loop.after(QUEUES_EVERY, () -> {
                 isQueueTimed = false;
@@ -235,7 +236,7 @@ final class RequestLoop {
             var request = frame.request();
             if (request.isEmpty()) {
                 leave();
-            } else if (admission.refuses(request.get().priority(), 0)) {
+            } else if (admission.mustWait(request.get().priority())) {
                 joinQueue(request.get());
             } else {
                 begin(request.get());

@@ -20,6 +20,7 @@ public final class TakenPlaces implements AutoCloseable {
 
     private final List<ServedConnection> taken = new ArrayList<>();
     private final Admission admission;
+    private boolean isLimitLowered;
 
     public TakenPlaces(WebServerApplicationContext context) {
         this(context, RequestPriority.ORDINARY);
@@ -52,12 +53,20 @@ public final class TakenPlaces implements AutoCloseable {
         for (int i = 0; i < 100; i++) {
             places.admission.took(Duration.ofSeconds(1).toNanos());
         }
+        places.isLimitLowered = true;
         return places;
+    }
+
+    /** Frees two places, and those of answered requests. */
+    public void freeAFew() {
+        taken.subList(0, ANSWERED + 2).forEach(ServedConnection::leave);
     }
 
     @Override
     public void close() {
-        taken.forEach(each -> admission.took(0)); // each quick request raises the limit by one
+        if (isLimitLowered) {
+            taken.forEach(each -> admission.took(0)); // each quick request raises the limit by one
+        }
         taken.forEach(ServedConnection::leave);
     }
 }
