@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 class AdmissionTest {
@@ -15,9 +16,12 @@ class AdmissionTest {
     /** Keep-alives wait for each other, so 10,000 sessions always have some 70 places at each of three nodes. */
     @Test
     void keepAlivesDoNotUseUpThePlacesThatAreLeftAfterSlowRequests() {
+        var slow = enter(RequestPriority.ORDINARY, 1).getFirst();
+        ReflectionTestUtils.setField(slow, "began", slow.began() - Duration.ofMillis(80).toNanos());
         for (int i = 0; i < 100; i++) {
-            admission.took(Duration.ofMillis(80).toNanos());
+            admission.served(slow, RequestPriority.ORDINARY);
         }
+        slow.leave();
 
         var keepAlives = enter(RequestPriority.KEEPING, 100);
         var ordinary = enter(RequestPriority.ORDINARY, 1_000);
