@@ -191,9 +191,22 @@ class RequestLoopTest {
     }
 
     @Test
+    void refusesARequestThatGetsNoPlaceAndServesMoreImportantOnes() {
+        String keepAlive = request("POST", "/v1/sessions/" + http.session() + "/keep-alive", "");
+        try (var _ = new TakenPlaces(server)) {
+            int before = coordinator.asked();
+            assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "overloaded", "Retry-After");
+            assertThat(coordinator.asked()).isEqualTo(before);
+            assertThat(client.ask(keepAlive)).contains(" 200 ");
+        }
+        assertThat(client.ask(request("GET", lock, ""))).contains(" 200 ");
+    }
+
+    @Test
     void refusesARequestAtOnceIfTheQueueIsFull() {
         var last = stopTheTime();
         var waiting = Stream.generate(this::connected).limit(2 * TakenPlaces.FEWEST).toList();
+        loop.awaitARound(); // the loop notes a request's time after its answer, and a quick one raises the limit
         try (var _ = TakenPlaces.afterSlowRequests(server)) {
             waiting.forEach(each -> each.sendToTheLoop(request("GET", lock, "")));
 
