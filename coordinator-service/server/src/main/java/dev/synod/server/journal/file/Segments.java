@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,8 +51,11 @@ public final class Segments implements AutoCloseable {
 
     private boolean closed;
 
-    /** True from a failure to create a segment until one is created. */
-    private boolean told;
+    /**
+     * True from a failure to create a segment until one is created. The background task sets it while the thread that
+     * writes may wait for that task with this object's lock.
+     */
+    private final AtomicBoolean told = new AtomicBoolean();
 
     /** Writes what a segment contains before it gets its name. */
     @FunctionalInterface
@@ -293,19 +297,17 @@ public final class Segments implements AutoCloseable {
     }
 
     /** Logs a failure once, since a full disk is tried again many times per second. */
-    private synchronized void tellOnce(IOException failed) {
-        if (!told) {
+    private void tellOnce(IOException failed) {
+        if (!told.getAndSet(true)) {
             String why = String.valueOf(failed);
             LOG.warn("node={} journal={} cannot make the next segment: {}", home.node(), home.directory(), why);
         }
-        told = true;
     }
 
-    private synchronized void tellRoom() {
-        if (told) {
+    private void tellRoom() {
+        if (told.getAndSet(false)) {
             LOG.info("node={} journal={} could make the next segment", home.node(), home.directory());
         }
-        told = false;
     }
 
     private StoredFile zeros(int size) throws IOException {
