@@ -21,7 +21,40 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
 class BackgroundWritesTest {
 
+    private static final int MIB = 1 << 20;
+    private static final JournalSizes LARGE = new JournalSizes(MIB, 1024);
+
+    /** Half a file, and what a sector or a header adds. */
+    private static final int PART = MIB / 2 + 1024;
+
     private final SimulatedDisk disk = new SimulatedDisk();
+
+    @Test
+    void theNextSegmentIsSyncedInParts() {
+        try (FileJournal journal = open(Runnable::run, LARGE)) {
+            long before = disk.used();
+            for (int slot = 1; slot <= 6; slot++) {
+                journal.append(Desk.vote(slot, 100_000));
+                assertThat(journal.sync()).isTrue();
+            }
+            assertThat(disk.used()).isEqualTo(before + MIB);
+            assertThat(disk.takeLargestForce()).isBetween(MIB / 2, PART);
+        }
+    }
+
+    @Test
+    void aSnapshotIsSyncedInParts() {
+        try (FileJournal journal = open(Runnable::run, Desk.SMALL)) {
+            assertThat(journal.storeSnapshot(Desk.snapshotOf(7, MIB))).isTrue();
+            assertThat(disk.takeLargestForce()).isBetween(MIB / 2, PART);
+        }
+    }
+
+    @Test
+    void aSegmentThatIsNeededNowIsSyncedAtOnce() {
+        FileJournal.open(Desk.DIRECTORY, Desk.IDENTITY, new JournalOptions(disk, Runnable::run, LARGE)).close();
+        assertThat(disk.takeLargestForce()).isEqualTo(MIB);
+    }
 
     @Test
     void aSyncThatWaitsForTheNextSegmentReturnsIfTheDiskGetsFull() {
@@ -44,6 +77,7 @@ class BackgroundWritesTest {
     private FileJournal open(Executor background, JournalSizes sizes) {
         var journal = FileJournal.open(Desk.DIRECTORY, Desk.IDENTITY, new JournalOptions(disk, background, sizes));
         assertThat(memoryOf(journal)).isEmpty();
+        disk.takeLargestForce(); // of the first segment
         return journal;
     }
 

@@ -47,7 +47,9 @@ public final class Segments implements AutoCloseable {
 
     /** Used by the thread that writes and by the one that stores snapshots, so guarded by this object. */
     private Optional<FutureTask<Optional<StoredFile>>> spare = Optional.empty();
-    private boolean isCreating;
+
+    /** While this is true, the thread that writes votes waits for a segment. */
+    private volatile boolean isCreating;
 
     private boolean closed;
 
@@ -328,11 +330,15 @@ public final class Segments implements AutoCloseable {
         }
     }
 
-    private static void fill(StoredFile file, int from, int to) throws IOException {
+    private void fill(StoredFile file, int from, int to) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(Math.min(ZEROS, to - from));
+        var parts = new IncrementalSync(file, System::nanoTime);
         for (int written = from; written < to; written += zeros.limit()) {
             zeros.clear().limit(Math.min(zeros.capacity(), to - written));
             file.writeAll(zeros, written);
+            if (!isCreating) {
+                parts.wrote(zeros.limit());
+            }
         }
         // The sync with the header would include this, but the thread that does it must also write votes.
         file.force();

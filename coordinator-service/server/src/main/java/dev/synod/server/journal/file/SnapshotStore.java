@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
 public final class SnapshotStore implements AutoCloseable {
 
     /** Bytes per read or write: the JDK copies a heap buffer into off-heap memory of the same size. */
-    private static final int PART = 1 << 20;
+    private static final int PART = IncrementalSync.PART;
 
     private final JournalFiles shelf;
     private final Storage storage;
@@ -168,9 +168,11 @@ public final class SnapshotStore implements AutoCloseable {
         storage.deleteIfExists(shelf.unfinished());
         try (StoredFile file = storage.create(shelf.unfinished())) {
             file.writeAll(new SnapshotHeader(shelf, label).toBytes(), 0);
+            var parts = new IncrementalSync(file, System::nanoTime);
             for (int at = 0; at < content.length; at += PART) {
                 int count = Math.min(PART, content.length - at);
                 file.writeAll(ByteBuffer.wrap(content, at, count), (long) SnapshotHeader.SIZE + at);
+                parts.wrote(count);
             }
             file.force();
         }

@@ -50,6 +50,7 @@ public final class SimulatedDisk implements Storage {
     private final Map<Integer, Trouble> plan = new TreeMap<>();
     private long limit = Long.MAX_VALUE;
     private int operations;
+    private int largestForce;
     private boolean off;
 
     /** Handles of a life before are dead. */
@@ -66,6 +67,13 @@ public final class SimulatedDisk implements Storage {
     /** How many operations there were. */
     public synchronized int operations() {
         return operations;
+    }
+
+    /** Returns the most bytes that one force wrote since the last call. */
+    public synchronized int takeLargestForce() {
+        int largest = largestForce;
+        largestForce = 0;
+        return largest;
     }
 
     /** True from a power cut or a kill until the restart. */
@@ -377,6 +385,7 @@ public final class SimulatedDisk implements Storage {
                     }
                     fail(trouble.get(), "force");
                 }
+                largestForce = Math.max(largestForce, file.unforced());
                 file.force();
             }
         }

@@ -42,6 +42,11 @@ final class SimulatedFile {
         }
     }
 
+    /** How many bytes the next force writes. */
+    int unforced() {
+        return dirty.cardinality() * SECTOR;
+    }
+
     void force() {
         stored = Arrays.copyOf(stored, seen.length);
         dirty.stream().forEach(this::store);
