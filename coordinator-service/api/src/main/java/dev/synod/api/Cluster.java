@@ -42,6 +42,7 @@ public record Cluster(
      * followers as {@code following}.
      *
      * @param state {@code presiding}, {@code following}, {@code catching-up} or {@code unreachable}
+     * @param chosenThrough as the answering node last heard it; 0 if it never did, as is usual between followers
      * @param appliedThrough null if the answering node does not know it
      * @param release the version that it runs; null if the answering node does not know it
      * @param level the highest feature level that this release supports; null as above
