@@ -74,6 +74,24 @@ class BackgroundWritesTest {
         }
     }
 
+    @Test
+    void aLargeFileIsNotBegunIfItWillNotFit() {
+        try (FileJournal journal = open(Runnable::run, LARGE)) {
+            disk.tellSpace();
+            disk.limit(disk.used() + MIB - 1);
+            assertThat(journal.storeSnapshot(Desk.snapshotOf(7, MIB))).isFalse();
+            assertThat(disk.takeLargestForce()).isZero();
+
+            journal.append(Desk.vote(1, MIB));
+            int before = disk.operations();
+            assertThat(journal.sync()).isFalse();
+            assertThat(disk.operations() - before).as("operations on the disk").isLessThan(5);
+
+            disk.limit(disk.used() + 2 * MIB);
+            assertThat(journal.sync()).isTrue();
+        }
+    }
+
     private FileJournal open(Executor background, JournalSizes sizes) {
         var journal = FileJournal.open(Desk.DIRECTORY, Desk.IDENTITY, new JournalOptions(disk, background, sizes));
         assertThat(memoryOf(journal)).isEmpty();

@@ -321,6 +321,7 @@ public final class Segments implements AutoCloseable {
 
     private void stretch(StoredFile file, int from, int to) throws IOException {
         try {
+            storage.requireSpace(home.directory(), to - from);
             fill(file, from, to);
         } catch (IOException failed) {
             // An incomplete spare segment is useless, and may be what fills the disk.

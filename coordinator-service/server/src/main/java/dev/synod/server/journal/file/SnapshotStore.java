@@ -166,6 +166,7 @@ public final class SnapshotStore implements AutoCloseable {
 
     private void write(SnapshotId label, byte[] content) throws IOException {
         storage.deleteIfExists(shelf.unfinished());
+        storage.requireSpace(shelf.directory(), (long) SnapshotHeader.SIZE + content.length);
         try (StoredFile file = storage.create(shelf.unfinished())) {
             file.writeAll(new SnapshotHeader(shelf, label).toBytes(), 0);
             var parts = new IncrementalSync(file, System::nanoTime);

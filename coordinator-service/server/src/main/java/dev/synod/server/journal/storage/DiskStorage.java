@@ -100,6 +100,11 @@ public final class DiskStorage implements Storage {
     }
 
     @Override
+    public long usableSpace(Path directory) {
+        return directory.toFile().getUsableSpace();
+    }
+
+    @Override
     public Optional<Closeable> claim(Path file) throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean claimed = false;

@@ -39,6 +39,20 @@ public interface Storage {
 
     void forceDirectory(Path directory) throws IOException;
 
+    /** How many bytes still fit into a directory; 0 if that is unknown. A write may fail before that. */
+    long usableSpace(Path directory);
+
+    /**
+     * Throws if so many bytes will not fit into a directory. A node tries large files again many times a second. If it
+     * wrote them until the disk is full, it would keep the disk busy, and take the last room from other programs.
+     */
+    default void requireSpace(Path directory, long bytes) throws DiskFullException {
+        long usable = usableSpace(directory);
+        if (usable > 0 && usable < bytes) {
+            throw new DiskFullException("no space left for " + bytes + " bytes, only for " + usable);
+        }
+    }
+
     /**
      * Claims a directory by locking a file in it, until the result is closed or the process ends.
      *

@@ -49,6 +49,7 @@ public final class SimulatedDisk implements Storage {
 
     private final Map<Integer, Trouble> plan = new TreeMap<>();
     private long limit = Long.MAX_VALUE;
+    private boolean tellsSpace;
     private int operations;
     private int largestForce;
     private boolean off;
@@ -89,6 +90,16 @@ public final class SimulatedDisk implements Storage {
     /** How many bytes all files together may have: writing more fails. */
     public synchronized void limit(long bytes) {
         limit = bytes;
+    }
+
+    /** From now on, the disk tells how much room is left. Before, only a write finds the limit, as with a quota. */
+    public synchronized void tellSpace() {
+        tellsSpace = true;
+    }
+
+    @Override
+    public synchronized long usableSpace(Path directory) {
+        return tellsSpace ? Math.max(0, limit - used()) : 0;
     }
 
     /** How many bytes all files together have. */
