@@ -27,6 +27,12 @@ final class ClientRequests {
      */
     private static final long LONGEST_GATHERING = Duration.ofMillis(100).toNanos();
 
+    /**
+     * So many keep-alives wait for no others. Clients that are answered together also return together. If they waited
+     * again, their group would grow each time, until it needs more places and connections than there are.
+     */
+    private static final int MOST_GATHERED = 32;
+
     private final int limit;
     private final Timeouts timeouts;
     private final PendingCommands commands;
@@ -107,11 +113,20 @@ final class ClientRequests {
             renew(session, query, within, answer); // it asks nobody else. And where tests stop the time, no wait ends
         } else if (!isRefused(answer, SHARES_OF_RENEWALS)) {
             long due = now + Math.min(LONGEST_GATHERING, expirations.timeToLive(session) / 100);
-            boolean isFirst = reads.addKeepAlive(read(Optional.of(session), query, within, answer));
-            if (isFirst || due - keepAlivesDue < 0) {
+            int gathered = reads.addKeepAlive(read(Optional.of(session), query, within, answer));
+            if (gathered == MOST_GATHERED) {
+                reads.askForKeepAlives();
+            } else if (gathered == 1 || due - keepAlivesDue < 0) {
                 keepAlivesDue = due;
-                timeouts.at(due, reads::askForKeepAlives);
+                timeouts.limit(answer, due, () -> askIfDue(due));
             }
+        }
+    }
+
+    /** Does nothing if the keep-alives that were due then have been asked for since. */
+    private void askIfDue(long due) {
+        if (due == keepAlivesDue) {
+            reads.askForKeepAlives();
         }
     }
 

@@ -71,13 +71,13 @@ final class PendingReads {
     }
 
     /**
-     * Adds a read that is asked for together with others, at the next {@link #askForKeepAlives}. Returns whether it is
-     * the first of them.
+     * Adds a read that is asked for together with others, at the next {@link #askForKeepAlives}. Returns how many
+     * such reads wait now.
      */
-    boolean addKeepAlive(PendingRead read) {
+    int addKeepAlive(PendingRead read) {
         keepAlives.add(read);
         count++;
-        return keepAlives.size() == 1;
+        return keepAlives.size();
     }
 
     /** Asks for the keep-alives with the next request. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Thousands of sessions are renewed each second. A question to the president for each would cost a core. */
@@ -37,7 +38,25 @@ class KeepAlivesTest {
         table.advance(Duration.ofMillis(105));
 
         assertThat(answers).allMatch(answer -> answer.join() instanceof Answer.Done<Boolean> done && done.value());
-        assertThat(questions).hasValueBetween(1, 3);
+        assertThat(questions).hasValueBetween(1, 200 / 32 + 1);
+    }
+
+    /** If they waited, they would return together with yet more. In the end, all sessions would be renewed at once. */
+    @Test
+    void manyThatComeTogetherWaitForNoOthers() {
+        var session = table.openSession();
+        var follower = table.others(table.president()).getFirst();
+
+        var together = Stream.generate(() -> keepAlive(follower, session)).limit(32).toList();
+        table.advance(Duration.ofMillis(2));
+        assertThat(together).allMatch(CompletableFuture::isDone);
+
+        table.advance(Duration.ofMillis(50));
+        var next = keepAlive(follower, session);
+        table.advance(Duration.ofMillis(95));
+        assertThat(next).as("waits for its own time, not for that of the group").isNotDone();
+        table.advance(Duration.ofMillis(10));
+        assertThat(next).isDone();
     }
 
     @Test
