@@ -217,16 +217,17 @@ class RequestLoopTest {
         assertThat(waiting).allMatch(each -> each.answer().contains(" 200 "));
     }
 
+    /** While answers pause, for example for a new president, clients with a pool open more connections. */
     @Test
-    void letsANewClientJoinTheQueueAfterItWasRefused() {
+    void letsTheFirstRequestOfAConnectionWaitForAPlace() {
         stopTheTime();
         var late = new Client();
         late.connect();
         try (var _ = new TakenPlaces(server)) {
             int before = loop.registered();
-            assertThat(late.ask(request("GET", lock, ""))).contains(" 503 ");
+            late.send(request("GET", lock, ""));
             Eventually.await("the loop has the connection", () -> loop.registered() > before);
-            late.sendToTheLoop(request("GET", lock, ""));
+            loop.awaitARound();
         }
         loop.advance(Duration.ofMillis(25));
 

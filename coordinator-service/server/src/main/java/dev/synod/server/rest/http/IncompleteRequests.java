@@ -135,7 +135,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
 
     /**
      * Called by the thread that waits for all connections. If there are too many requests, it reads this one itself and
-     * refuses it, which is cheaper than another thread.
+     * queues or refuses it, which is cheaper than another thread.
      *
      * @return false if another thread must go on
      */
@@ -166,6 +166,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         try {
             var nio = (NioSocketWrapper) socket;
+            boolean isNew = nio.getSocketBufferHandler().isReadBufferEmpty();
             var arrived = read(nio);
             if (arrived.isEmpty()) {
                 return false;
@@ -177,8 +178,8 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             if (request.isEmpty()) {
                 return false;
             }
-            if (refuse(nio, request.get(), comingWhole.size())) {
-                awaitNextAfterRefusal(nio);
+            if (lacksPlace(request.get(), comingWhole.size())) {
+                queueOrRefuse(nio, isNew);
                 return true;
             }
             comingWhole.add(socket);
@@ -200,6 +201,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     /** Serves the requests that have arrived, until one is not whole or only Tomcat can serve it. */
     private Next next(NioSocketWrapper socket) {
         while (true) {
+            boolean isNew = socket.getSocketBufferHandler().isReadBufferEmpty();
             var arrived = read(socket);
             if (arrived.isEmpty()) {
                 return Next.CLOSED;
@@ -211,8 +213,8 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             if (request.isEmpty() || endpoint.isPaused()) {
                 return Next.TOMCAT;
             }
-            if (refuse(socket, request.get(), 0)) {
-                return awaitNextAfterRefusal(socket);
+            if (lacksPlace(request.get(), 0)) {
+                return queueOrRefuse(socket, isNew);
             }
             var call = socket.getSocket() instanceof SecureNioChannel
                     ? Optional.<DirectRequests.Call>empty()
@@ -305,28 +307,30 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
     }
 
-    /**
-     * Refuses a request for which there is no place. That costs a tenth of what Tomcat needs for a refusal, and the
-     * connection stays open.
-     *
-     * @param before how many other requests will soon take a place
-     */
-    private boolean refuse(NioSocketWrapper socket, DirectRequest request, int before) {
-        boolean isRefused = admission
+    /** @param before how many other requests will soon take a place */
+    private boolean lacksPlace(DirectRequest request, int before) {
+        return admission
                 .filter(rules -> !rules.isQuiet(before) && rules.refuses(request.priority(), before))
                 .isPresent();
-        if (isRefused && !admission.orElseThrow().refuse(socket)) {
-            socket.close();
-        }
-        return isRefused;
     }
 
-    /** A client that asks again at once then waits in the loop's queue, and leaves the free places to others. */
-    private Next awaitNextAfterRefusal(NioSocketWrapper socket) {
-        boolean isBorrowed = !socket.isClosed()
+    /**
+     * Lets a request wait for a place in the loop's queue, or else refuses it. That costs a tenth of what Tomcat needs
+     * for a refusal, and the connection stays open.
+     *
+     * @param isNew whether the request has just arrived; another one may have come back from the loop
+     */
+    private Next queueOrRefuse(NioSocketWrapper socket, boolean isNew) {
+        boolean isQueued = isNew
                 && !(socket.getSocket() instanceof SecureNioChannel)
                 && loop.filter(created -> created.borrow(socket)).isPresent();
-        return isBorrowed ? Next.SENDING : awaitNext(socket);
+        if (isQueued) {
+            return Next.SENDING;
+        }
+        if (!admission.orElseThrow().refuse(socket)) {
+            socket.close();
+        }
+        return awaitNext(socket);
     }
 
     private Next awaitNext(NioSocketWrapper socket) {

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * Serves the frequent requests on an event loop, usually that of the transport. One thread then reads a request, runs
  * the node's turn, talks to the peers and writes the answer. The reasons are in decision 17.
  *
- * <p>It borrows a connection from Tomcat after such a request or a refusal, and gives it back as soon as anything is
- * unusual. So Tomcat's side alone deals with slow clients and malformed requests. A connection has one owner at a
- * time, and only the owner reads, writes or closes it.
+ * <p>It borrows a connection from Tomcat after such a request, or with a request that finds no place. It gives it back
+ * as soon as anything is unusual. So Tomcat's side alone deals with slow clients and malformed requests. A connection
+ * has one owner at a time, and only the owner reads, writes or closes it.
  *
  * <p>A request that finds no place waits for one in a short queue, in its socket's buffer. A refusal takes the kernel
  * as long as an answer. So clients that are refused at once and ask again would take much of the time.
@@ -81,7 +81,7 @@ final class RequestLoop {
         most = Math.min(MOST_CONNECTIONS, admission.limits().connections() / 4);
     }
 
-    /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
+    /** Takes a connection, and the request in its buffer if it has one; false if it stays with the calling thread. */
     boolean borrow(NioSocketWrapper socket) {
         return hasRoomFor(socket) && loop.soon(() -> take(socket));
     }
@@ -95,7 +95,12 @@ final class RequestLoop {
             giveBack.accept(socket);
             return;
         }
-        connections.computeIfAbsent(socket, Connection::new).listen();
+        boolean hasRequest = !socket.getSocketBufferHandler().isReadBufferEmpty();
+        var connection = connections.computeIfAbsent(socket, Connection::new);
+        connection.listen();
+        if (hasRequest) {
+            connection.readable();
+        }
         sweepLater();
     }
 
