@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.node.metrics.CpuStopwatch;
 import dev.synod.node.metrics.LoopTimings;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -34,7 +35,8 @@ public final class NodeLoop implements AutoCloseable {
      * that thread is busy or has ended, inputs wait at most until the next heartbeat.
      */
     public void shareTurnsWith(Executor transport) {
-        node.shareTurns(transport, this::turn);
+        var stopwatch = stopwatch();
+        node.shareTurns(transport, () -> turn(stopwatch));
     }
 
     public void start() {
@@ -46,8 +48,8 @@ public final class NodeLoop implements AutoCloseable {
     }
 
     /**
-     * The most CPU time of a turn in the last 10 to 20 seconds. A turn also takes longer because of a slow disk, the
-     * garbage collector or other processes.
+     * The most CPU time of a turn in the last 10 to 20 seconds, up to 5 ms too high. A turn also takes longer because
+     * of a slow disk, the garbage collector or other processes.
      */
     public Duration mostCpuOfTurn() {
         return Duration.ofNanos(mostCpu);
@@ -55,8 +57,9 @@ public final class NodeLoop implements AutoCloseable {
 
     private void run() {
         try {
+            var stopwatch = stopwatch();
             while (!closing) {
-                turn();
+                turn(stopwatch);
                 node.sleep();
             }
         } catch (Throwable cause) {
@@ -66,10 +69,12 @@ public final class NodeLoop implements AutoCloseable {
         }
     }
 
-    private void turn() {
-        long before = threads.getCurrentThreadCpuTime();
-        node.turn();
-        long used = threads.getCurrentThreadCpuTime() - before;
+    private CpuStopwatch stopwatch() {
+        return new CpuStopwatch(System::nanoTime, threads::getCurrentThreadCpuTime);
+    }
+
+    private void turn(CpuStopwatch stopwatch) {
+        long used = stopwatch.measure(node::turn);
         synchronized (cpu) {
             cpu.record(System.nanoTime(), used);
             mostCpu = cpu.longestNanos();
