@@ -88,8 +88,8 @@ public final class Problems {
                 ProblemType.LOCK_UNAVAILABLE,
                 withheld.isPresent()
                         ? "The session of the lock's last holder expired, and the lock delay is not over. Try again"
-                                + " later, or set or raise the request's wait."
-                        : "The lock is not free. Try again later, or set or raise the request's wait.",
+                                + " later, or set or raise the field wait in the body."
+                        : "The lock is not free. Try again later, or set or raise the field wait in the body.",
                 fields);
     }
 

@@ -1,6 +1,5 @@
 package dev.synod.server.rest;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.Position;
@@ -8,27 +7,25 @@ import dev.synod.node.Answer;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
 import dev.synod.server.rest.http.TakenPlaces;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 
 /** Frequent requests need no thread of their own. All that could block the event loop gets one. */
 @RestDoorTest
 class RequestLoopTest {
-
-    private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
     @Autowired
     private Http http;
@@ -218,20 +215,50 @@ class RequestLoopTest {
     }
 
     /** While answers pause, for example for a new president, clients with a pool open more connections. */
-    @Test
-    void letsTheFirstRequestOfAConnectionWaitForAPlace() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void letsTheFirstRequestOfAConnectionWaitForAPlace(int bytesThatComeEarlier) {
         stopTheTime();
+        String request = request("GET", lock, "");
         var late = new Client();
         late.connect();
+        late.send(request.substring(0, bytesThatComeEarlier));
+        http.get("/v1/cluster").is(200); // Tomcat reads those bytes meanwhile
         try (var _ = new TakenPlaces(server)) {
-            int before = loop.registered();
-            late.send(request("GET", lock, ""));
-            Eventually.await("the loop has the connection", () -> loop.registered() > before);
-            loop.awaitARound();
+            late.sendToTheQueue(request.substring(bytesThatComeEarlier));
         }
         loop.advance(Duration.ofMillis(25));
 
         assertThat(late.answer()).contains(" 200 ");
+    }
+
+    /** Such a request takes its place only when its thread has begun. */
+    @Test
+    void givesThreadsNoMoreRequestsFromTheQueueThanThereArePlaces() {
+        String request = request("GET", "/v1/sessions/" + http.session(), "");
+        stopTheTime();
+        loop.awaitARound();
+        var late = new CompletableFuture<Answer<?>>();
+        var waiting = Stream.generate(Client::new).limit(TakenPlaces.FEWEST * 3 / 2).toList();
+        try (var places = TakenPlaces.afterSlowRequests(server)) {
+            for (var each : waiting) {
+                each.connect();
+                each.sendToTheQueue(request);
+                coordinator.answerNext(Asked.READ, late);
+            }
+            int begun = coordinator.asked() + TakenPlaces.FEWEST * 3 / 4;
+
+            places.freeAll();
+            loop.advance(Duration.ofMillis(25));
+            Eventually.await("most places are taken", () -> coordinator.asked() >= begun);
+            loop.awaitARound();
+            late.complete(new Answer.NoQuorum<>());
+
+            for (var some : waiting.stream().gather(Gatherers.windowFixed(TakenPlaces.FEWEST / 4)).toList()) {
+                assertThat(some).allMatch(each -> each.answer().contains("no-quorum"));
+                loop.advance(Duration.ofMillis(25));
+            }
+        }
     }
 
     @Test
@@ -397,9 +424,7 @@ class RequestLoopTest {
     }
 
     /** One connection, which the loop has borrowed. */
-    private final class Client {
-
-        private final Socket socket = new Socket();
+    private final class Client extends PlainConnection {
 
         void open() {
             connect();
@@ -408,14 +433,15 @@ class RequestLoopTest {
 
         void connect() {
             sockets.add(socket);
-            try {
-                socket.setReceiveBufferSize(4 << 10);
-                socket.connect(new InetSocketAddress("localhost", http.port()));
-                socket.setSoTimeout(20_000);
-                socket.setTcpNoDelay(true);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
+            connect(http.port());
+        }
+
+        /** For a connection that Tomcat has. Returns when its request waits for a place. */
+        void sendToTheQueue(String request) {
+            int before = loop.registered();
+            send(request);
+            Eventually.await("the loop has the connection", () -> loop.registered() > before);
+            loop.awaitARound();
         }
 
         /** Returns when the loop has read the request. */
@@ -423,50 +449,6 @@ class RequestLoopTest {
             send(request);
             loop.awaitARound();
             loop.awaitARound();
-        }
-
-        String ask(String request) {
-            send(request);
-            return answer();
-        }
-
-        void send(String text) {
-            try {
-                socket.getOutputStream().write(text.getBytes(ISO_8859_1));
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }
-
-        String answer() {
-            var head = new StringBuilder(upTo("\r\n\r\n"));
-            var length = LENGTH.matcher(head);
-            if (head.indexOf("chunked") < 0) {
-                return head + read(length.find() ? Integer.parseInt(length.group(1)) : 0);
-            }
-            for (int size = 1; size > 0; upTo("\r\n")) {
-                size = Integer.parseInt(upTo("\r\n").strip(), 16);
-                head.append(read(size));
-            }
-            return head.toString();
-        }
-
-        private String upTo(String end) {
-            var text = new StringBuilder();
-            while (text.indexOf(end) < 0) {
-                text.append(read(1));
-            }
-            return text.toString();
-        }
-
-        private String read(int bytes) {
-            try {
-                byte[] read = socket.getInputStream().readNBytes(bytes);
-                assertThat(read.length).as("bytes before the end of the connection").isEqualTo(bytes);
-                return new String(read, ISO_8859_1);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
         }
     }
 }

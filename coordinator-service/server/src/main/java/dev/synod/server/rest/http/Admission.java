@@ -77,9 +77,11 @@ public final class Admission {
     /**
      * Whether a request that can wait in a queue must do so. It leaves an eighth of the places to those that cannot.
      * Otherwise the queue would get each place that becomes free.
+     *
+     * @param coming how many others will soon take one
      */
-    boolean mustWait(RequestPriority priority) {
-        return refuses(priority, most(priority) / 8);
+    boolean mustWait(RequestPriority priority, int coming) {
+        return refuses(priority, coming + most(priority) / 8);
     }
 
     /** How many such requests may wait for a place. The last of them waits about twice as long as a request takes. */

@@ -39,6 +39,9 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     /** Those of them that have sent a whole request. Others need no place, perhaps for ever. */
     private final Set<SocketWrapperBase<NioChannel>> comingWhole = ConcurrentHashMap.newKeySet();
 
+    /** Those that the loop has given back with a request. It must not join the loop's queue again. */
+    private final Set<SocketWrapperBase<NioChannel>> returned = ConcurrentHashMap.newKeySet();
+
     private volatile int most = Integer.MAX_VALUE;
     private volatile Semaphore buffers = new Semaphore(Integer.MAX_VALUE);
     private volatile Optional<Admission> admission = Optional.empty();
@@ -88,13 +91,14 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
 
     @Override
     public SocketState process(SocketWrapperBase<NioChannel> socket, SocketEvent event) {
+        boolean hasReturned = returned.contains(socket);
         hasCome(socket);
         if (event != SocketEvent.OPEN_READ) {
             return tomcat.process(socket, event);
         }
         boolean hasBegun = socket.getCurrentProcessor() != null;
         if (!hasBegun && socket instanceof NioSocketWrapper nio) {
-            var next = next(nio);
+            var next = next(nio, hasReturned);
             if (next != Next.TOMCAT) {
                 return next == Next.CLOSED ? SocketState.CLOSED : SocketState.LONG;
             }
@@ -140,11 +144,15 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
      * @return false if another thread must go on
      */
     boolean refuseAtOnce(SocketWrapperBase<NioChannel> socket) {
-        if (refuseIfMany(socket)) {
+        boolean hasReturned = returned.remove(socket);
+        if (refuseIfMany(socket, hasReturned)) {
             return true;
         }
         coming.add(socket);
-        if (socket.isClosed()) { // perhaps before this line, so nobody else removes it
+        if (hasReturned) {
+            returned.add(socket);
+        }
+        if (socket.isClosed()) { // perhaps before these lines, so nobody else removes it
             hasCome(socket);
         }
         return false;
@@ -153,9 +161,10 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private void hasCome(SocketWrapperBase<NioChannel> socket) {
         coming.remove(socket);
         comingWhole.remove(socket);
+        returned.remove(socket);
     }
 
-    private boolean refuseIfMany(SocketWrapperBase<NioChannel> socket) {
+    private boolean refuseIfMany(SocketWrapperBase<NioChannel> socket, boolean hasReturned) {
         boolean mayRefuse = admission.isPresent()
                 && !admission.get().isQuiet(coming.size())
                 && socket.getCurrentProcessor() == null
@@ -166,7 +175,6 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         try {
             var nio = (NioSocketWrapper) socket;
-            boolean isNew = nio.getSocketBufferHandler().isReadBufferEmpty();
             var arrived = read(nio);
             if (arrived.isEmpty()) {
                 return false;
@@ -179,7 +187,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return false;
             }
             if (lacksPlace(request.get(), comingWhole.size())) {
-                queueOrRefuse(nio, isNew);
+                queueOrRefuse(nio, request.get(), hasReturned);
                 return true;
             }
             comingWhole.add(socket);
@@ -199,9 +207,8 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     }
 
     /** Serves the requests that have arrived, until one is not whole or only Tomcat can serve it. */
-    private Next next(NioSocketWrapper socket) {
+    private Next next(NioSocketWrapper socket, boolean hasReturned) {
         while (true) {
-            boolean isNew = socket.getSocketBufferHandler().isReadBufferEmpty();
             var arrived = read(socket);
             if (arrived.isEmpty()) {
                 return Next.CLOSED;
@@ -214,7 +221,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 return Next.TOMCAT;
             }
             if (lacksPlace(request.get(), 0)) {
-                return queueOrRefuse(socket, isNew);
+                return queueOrRefuse(socket, request.get(), hasReturned);
             }
             var call = socket.getSocket() instanceof SecureNioChannel
                     ? Optional.<DirectRequests.Call>empty()
@@ -240,7 +247,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private synchronized RequestLoop createLoop() {
         if (loop.isEmpty()) {
             var answering = direct.get().orElseThrow();
-            loop = Optional.of(new RequestLoop(answering.loop(), answering, admission.orElseThrow(), this::takeBack));
+            loop = Optional.of(new RequestLoop(answering, admission.orElseThrow(), this::takeBack, returned::size));
         }
         return loop.get();
     }
@@ -252,6 +259,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         socket.updateLastRead();
         socket.setReadTimeout(HEADER_TIME.toMillis());
+        returned.add(socket);
         if (!endpoint.processSocket(socket, SocketEvent.OPEN_READ, true)) {
             socket.close();
         }
@@ -317,13 +325,12 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     /**
      * Lets a request wait for a place in the loop's queue, or else refuses it. That costs a tenth of what Tomcat needs
      * for a refusal, and the connection stays open.
-     *
-     * @param isNew whether the request has just arrived; another one may have come back from the loop
      */
-    private Next queueOrRefuse(NioSocketWrapper socket, boolean isNew) {
-        boolean isQueued = isNew
+    private Next queueOrRefuse(NioSocketWrapper socket, DirectRequest request, boolean hasReturned) {
+        boolean isQueued = !hasReturned
                 && !(socket.getSocket() instanceof SecureNioChannel)
-                && loop.filter(created -> created.borrow(socket)).isPresent();
+                && (loop.isPresent() || direct.get().flatMap(answering -> answering.readDeferred(request)).isPresent())
+                && loop().enqueue(socket, request);
         if (isQueued) {
             return Next.SENDING;
         }

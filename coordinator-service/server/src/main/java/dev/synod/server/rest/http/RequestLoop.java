@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,7 @@ final class RequestLoop {
     private final DirectRequests direct;
     private final Admission admission;
     private final Consumer<NioSocketWrapper> giveBack;
+    private final IntSupplier givenBack;
     private final int most;
 
     /** Only the loop changes it. */
@@ -71,35 +73,44 @@ final class RequestLoop {
     private boolean isSweeping;
     private long spent;
 
-    /** @param giveBack lets Tomcat go on with a connection and with what its buffer has; must not block */
-    RequestLoop(EventLoop loop, DirectRequests direct, Admission admission, Consumer<NioSocketWrapper> giveBack) {
-        this.loop = loop;
+    /**
+     * @param giveBack lets Tomcat go on with a connection and with what its buffer has; must not block
+     * @param givenBack how many requests that were given back have no thread yet, and so no place
+     */
+    RequestLoop(
+            DirectRequests direct, Admission admission, Consumer<NioSocketWrapper> giveBack, IntSupplier givenBack) {
+        loop = direct.loop();
         this.direct = direct;
         this.admission = admission;
         this.giveBack = giveBack;
+        this.givenBack = givenBack;
         // Tomcat cannot close these to make room for new ones.
         most = Math.min(MOST_CONNECTIONS, admission.limits().connections() / 4);
     }
 
-    /** Takes a connection, and the request in its buffer if it has one; false if it stays with the calling thread. */
+    /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
     boolean borrow(NioSocketWrapper socket) {
-        return hasRoomFor(socket) && loop.soon(() -> take(socket));
+        return hasRoomFor(socket) && loop.soon(() -> take(socket, Optional.empty()));
+    }
+
+    /** As {@link #borrow}, for a connection with a request in its buffer that found no place. */
+    boolean enqueue(NioSocketWrapper socket, DirectRequest request) {
+        return hasRoomFor(socket) && loop.soon(() -> take(socket, Optional.of(request)));
     }
 
     private boolean hasRoomFor(NioSocketWrapper socket) {
         return !isClosed && (connections.size() < most || connections.containsKey(socket));
     }
 
-    private void take(NioSocketWrapper socket) {
+    private void take(NioSocketWrapper socket, Optional<DirectRequest> waiting) {
         if (!hasRoomFor(socket)) {
             giveBack.accept(socket);
             return;
         }
-        boolean hasRequest = !socket.getSocketBufferHandler().isReadBufferEmpty();
         var connection = connections.computeIfAbsent(socket, Connection::new);
         connection.listen();
-        if (hasRequest) {
-            connection.readable();
+        if (connection.isOwned && waiting.isPresent() && !connection.joinQueue(waiting.get())) {
+            connection.work(connection::refuse);
         }
         sweepLater();
     }
@@ -143,13 +154,17 @@ final class RequestLoop {
         for (var next = queue.firstEntry(); next != null && spent < ROUND_NANOS; next = queue.firstEntry()) {
             var connection = next.getKey();
             var request = next.getValue();
-            boolean hasPlace = !admission.mustWait(request.priority());
+            boolean hasPlace = !mustWait(request);
             if (!hasPlace && loop.nanos() - connection.since < QUEUED_NANOS) {
                 return;
             }
             connection.leaveQueue();
             connection.work(hasPlace ? () -> connection.begin(request) : connection::refuse);
         }
+    }
+
+    private boolean mustWait(DirectRequest request) {
+        return admission.mustWait(request.priority(), givenBack.getAsInt());
     }
 
     private void serveQueuesLater() {
@@ -241,23 +256,24 @@ final class RequestLoop {
             var request = frame.request();
             if (request.isEmpty()) {
                 leave();
-            } else if (admission.mustWait(request.get().priority())) {
-                joinQueue(request.get());
-            } else {
+            } else if (!mustWait(request.get())) {
                 begin(request.get());
+            } else if (!joinQueue(request.get())) {
+                refuse();
             }
         }
 
-        private void joinQueue(DirectRequest request) {
+        /** Returns false if the queue is full. */
+        private boolean joinQueue(DirectRequest request) {
             var queue = queues.computeIfAbsent(request.priority(), first -> new LinkedHashMap<>());
             if (queue.size() >= admission.longestQueue(request.priority())) {
-                refuse();
-                return;
+                return false;
             }
             since = loop.nanos();
             queued = Optional.of(request.priority());
             queue.put(this, request);
             serveQueuesLater();
+            return true;
         }
 
         private void leaveQueue() {

@@ -62,11 +62,17 @@ public final class TakenPlaces implements AutoCloseable {
         taken.subList(0, ANSWERED + 2).forEach(ServedConnection::leave);
     }
 
+    /** Frees all places, but leaves the limit as it is. */
+    public void freeAll() {
+        taken.forEach(ServedConnection::leave);
+    }
+
     @Override
     public void close() {
         if (isLimitLowered) {
-            taken.forEach(each -> admission.took(0)); // each quick request raises the limit by one
+            taken.forEach(each -> admission.enter(each, RequestPriority.OPERATING));
+            taken.forEach(each -> admission.took(0)); // while places are taken, a quick request raises the limit by one
         }
-        taken.forEach(ServedConnection::leave);
+        freeAll();
     }
 }
