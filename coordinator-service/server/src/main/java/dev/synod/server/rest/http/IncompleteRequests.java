@@ -1,10 +1,10 @@
 package dev.synod.server.rest.http;
 
+import dev.synod.server.rest.http.ComingRequests.Coming;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,17 +30,10 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private static final Duration HEADER_TIME = Duration.ofSeconds(10);
 
     private final AbstractEndpoint.Handler<NioChannel> tomcat;
-    private final AbstractEndpoint<NioChannel, ?> endpoint;
+    private final LimitedEndpoint endpoint;
     private final ClientPlaces places = new ClientPlaces();
     private final Map<SocketWrapperBase<NioChannel>, Incomplete> incomplete = new ConcurrentHashMap<>();
-    /** Connections from which a thread will soon read. */
-    private final Set<SocketWrapperBase<NioChannel>> coming = ConcurrentHashMap.newKeySet();
-
-    /** Those of them that have sent a whole request. Others need no place, perhaps for ever. */
-    private final Set<SocketWrapperBase<NioChannel>> comingWhole = ConcurrentHashMap.newKeySet();
-
-    /** Those that the loop has given back with a request. It must not join the loop's queue again. */
-    private final Set<SocketWrapperBase<NioChannel>> returned = ConcurrentHashMap.newKeySet();
+    private final ComingRequests coming = new ComingRequests();
 
     private volatile int most = Integer.MAX_VALUE;
     private volatile Semaphore buffers = new Semaphore(Integer.MAX_VALUE);
@@ -76,7 +69,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
     }
 
-    IncompleteRequests(AbstractEndpoint.Handler<NioChannel> tomcat, AbstractEndpoint<NioChannel, ?> endpoint) {
+    IncompleteRequests(AbstractEndpoint.Handler<NioChannel> tomcat, LimitedEndpoint endpoint) {
         this.tomcat = tomcat;
         this.endpoint = endpoint;
     }
@@ -91,8 +84,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
 
     @Override
     public SocketState process(SocketWrapperBase<NioChannel> socket, SocketEvent event) {
-        boolean hasReturned = returned.contains(socket);
-        hasCome(socket);
+        boolean hasReturned = coming.remove(socket);
         if (event != SocketEvent.OPEN_READ) {
             return tomcat.process(socket, event);
         }
@@ -143,58 +135,56 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
      *
      * @return false if another thread must go on
      */
-    boolean refuseAtOnce(SocketWrapperBase<NioChannel> socket) {
-        boolean hasReturned = returned.remove(socket);
-        if (refuseIfMany(socket, hasReturned)) {
+    boolean handleAtOnce(SocketWrapperBase<NioChannel> socket) {
+        return handleAtOnce(socket, false);
+    }
+
+    private boolean handleAtOnce(SocketWrapperBase<NioChannel> socket, boolean hasReturned) {
+        var need = Need.THREAD;
+        if (isWorthReading(socket) && socket.getLock().tryLock()) {
+            try {
+                need = readAtOnce((NioSocketWrapper) socket, hasReturned);
+            } finally {
+                socket.getLock().unlock();
+            }
+        }
+        if (need == Need.NOTHING) {
             return true;
         }
-        coming.add(socket);
-        if (hasReturned) {
-            returned.add(socket);
-        }
-        if (socket.isClosed()) { // perhaps before these lines, so nobody else removes it
-            hasCome(socket);
-        }
+        coming.add(socket, new Coming(need == Need.THREAD_AND_PLACE, hasReturned));
         return false;
     }
 
-    private void hasCome(SocketWrapperBase<NioChannel> socket) {
-        coming.remove(socket);
-        comingWhole.remove(socket);
-        returned.remove(socket);
-    }
-
-    private boolean refuseIfMany(SocketWrapperBase<NioChannel> socket, boolean hasReturned) {
-        boolean mayRefuse = admission.isPresent()
+    private boolean isWorthReading(SocketWrapperBase<NioChannel> socket) {
+        return admission.isPresent()
                 && !admission.get().isQuiet(coming.size())
                 && socket.getCurrentProcessor() == null
                 && socket instanceof NioSocketWrapper
                 && !(socket.getSocket() instanceof SecureNioChannel);
-        if (!mayRefuse || !socket.getLock().tryLock()) {
-            return false;
+    }
+
+    /** What a connection needs now. */
+    private enum Need {
+        /** Its request is incomplete, waits in the loop's queue, or was refused. */
+        NOTHING,
+        THREAD,
+        THREAD_AND_PLACE
+    }
+
+    private Need readAtOnce(NioSocketWrapper socket, boolean hasReturned) {
+        var arrived = read(socket);
+        if (arrived.isPresent() && !arrived.get().isReady()) {
+            return Need.NOTHING;
         }
-        try {
-            var nio = (NioSocketWrapper) socket;
-            var arrived = read(nio);
-            if (arrived.isEmpty()) {
-                return false;
-            }
-            if (!arrived.get().isReady()) {
-                return true;
-            }
-            var request = arrived.get().request();
-            if (request.isEmpty()) {
-                return false;
-            }
-            if (lacksPlace(request.get(), comingWhole.size())) {
-                queueOrRefuse(nio, request.get(), hasReturned);
-                return true;
-            }
-            comingWhole.add(socket);
-            return false;
-        } finally {
-            socket.getLock().unlock();
+        var request = arrived.flatMap(RequestFrame::request);
+        if (request.isEmpty()) {
+            return Need.THREAD;
         }
+        if (!lacksPlace(request.get(), coming.whole())) {
+            return Need.THREAD_AND_PLACE;
+        }
+        queueOrRefuse(socket, request.get(), hasReturned);
+        return Need.NOTHING;
     }
 
     /** What happens next to a connection. */
@@ -247,7 +237,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private synchronized RequestLoop createLoop() {
         if (loop.isEmpty()) {
             var answering = direct.get().orElseThrow();
-            loop = Optional.of(new RequestLoop(answering, admission.orElseThrow(), this::takeBack, returned::size));
+            loop = Optional.of(new RequestLoop(answering, admission.orElseThrow(), this::takeBack, coming::returned));
         }
         return loop.get();
     }
@@ -259,8 +249,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         socket.updateLastRead();
         socket.setReadTimeout(HEADER_TIME.toMillis());
-        returned.add(socket);
-        if (!endpoint.processSocket(socket, SocketEvent.OPEN_READ, true)) {
+        if (!handleAtOnce(socket, true) && !endpoint.readInThread(socket)) {
             socket.close();
         }
     }
@@ -374,7 +363,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     public void release(SocketWrapperBase<NioChannel> socket) {
         tomcat.release(socket);
         forget(socket);
-        hasCome(socket);
+        coming.remove(socket);
     }
 
     @Override

@@ -46,11 +46,16 @@ final class LimitedEndpoint extends NioEndpoint {
 
     @Override
     public boolean processSocket(SocketWrapperBase<NioChannel> socket, SocketEvent event, boolean dispatch) {
-        boolean isRefused = dispatch
+        boolean isHandled = dispatch
                 && event == SocketEvent.OPEN_READ
                 && getHandler() instanceof IncompleteRequests requests
-                && requests.refuseAtOnce(socket);
-        return isRefused || super.processSocket(socket, event, dispatch);
+                && requests.handleAtOnce(socket);
+        return isHandled || super.processSocket(socket, event, dispatch);
+    }
+
+    /** Lets a thread read from the connection; false if there is none. */
+    boolean readInThread(SocketWrapperBase<NioChannel> socket) {
+        return super.processSocket(socket, SocketEvent.OPEN_READ, true);
     }
 
     private void makeRoom(int wanted) {

@@ -90,29 +90,28 @@ final class RequestLoop {
 
     /** Takes a connection between two requests; false if it stays with the caller. Any thread may call this. */
     boolean borrow(NioSocketWrapper socket) {
-        return hasRoomFor(socket) && loop.soon(() -> take(socket, Optional.empty()));
+        return hasRoomFor(socket) && loop.soon(() -> take(socket));
     }
 
     /** As {@link #borrow}, for a connection with a request in its buffer that found no place. */
     boolean enqueue(NioSocketWrapper socket, DirectRequest request) {
-        return hasRoomFor(socket) && loop.soon(() -> take(socket, Optional.of(request)));
+        return hasRoomFor(socket) && loop.soon(() -> take(socket).ifPresent(taken -> taken.queueOrRefuse(request)));
     }
 
     private boolean hasRoomFor(NioSocketWrapper socket) {
         return !isClosed && (connections.size() < most || connections.containsKey(socket));
     }
 
-    private void take(NioSocketWrapper socket, Optional<DirectRequest> waiting) {
+    /** Empty if the connection went back to Tomcat. */
+    private Optional<Connection> take(NioSocketWrapper socket) {
         if (!hasRoomFor(socket)) {
             giveBack.accept(socket);
-            return;
+            return Optional.empty();
         }
         var connection = connections.computeIfAbsent(socket, Connection::new);
         connection.listen();
-        if (connection.isOwned && waiting.isPresent() && !connection.joinQueue(waiting.get())) {
-            connection.work(connection::refuse);
-        }
         sweepLater();
+        return Optional.of(connection).filter(taken -> taken.isOwned);
     }
 
     /** Gives all connections back, so that Tomcat can end them. */
@@ -260,6 +259,12 @@ final class RequestLoop {
                 begin(request.get());
             } else if (!joinQueue(request.get())) {
                 refuse();
+            }
+        }
+
+        private void queueOrRefuse(DirectRequest request) {
+            if (!joinQueue(request)) {
+                work(this::refuse);
             }
         }
 

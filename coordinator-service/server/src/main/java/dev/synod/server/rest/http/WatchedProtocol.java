@@ -33,7 +33,7 @@ public final class WatchedProtocol extends Http11NioProtocol {
 
     public WatchedProtocol() {
         super(new LimitedEndpoint());
-        incomplete = new IncompleteRequests(getHandler(), getEndpoint());
+        incomplete = new IncompleteRequests(getHandler(), (LimitedEndpoint) getEndpoint());
         getEndpoint().setHandler(incomplete);
         getEndpoint().getSocketProperties().setAppReadBufSize(SOCKET_BUFFER);
         getEndpoint().getSocketProperties().setAppWriteBufSize(SOCKET_BUFFER);
