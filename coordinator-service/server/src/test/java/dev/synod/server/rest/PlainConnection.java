@@ -10,11 +10,17 @@ import java.net.Socket;
 import java.util.regex.Pattern;
 
 /** A connection on which a test decides when each byte is sent. */
-class PlainConnection {
+class PlainConnection implements AutoCloseable {
 
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
     final Socket socket = new Socket();
+
+    static PlainConnection to(int port) {
+        var connection = new PlainConnection();
+        connection.connect(port);
+        return connection;
+    }
 
     void connect(int port) {
         try {
@@ -25,6 +31,11 @@ class PlainConnection {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
     }
 
     String ask(String request) {

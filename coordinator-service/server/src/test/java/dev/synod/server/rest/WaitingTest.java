@@ -8,13 +8,9 @@ import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -140,48 +136,48 @@ class WaitingTest {
 
     @Test
     void leavesTheQueueWhenTheClientHangsUp() throws IOException {
-        try (Socket client = waitingClient("60s")) {
-            assertThat(client.isConnected()).isTrue();
+        try (var client = waitingClient("60s")) {
+            assertThat(client.socket.isConnected()).isTrue();
         }
         Eventually.await("the queue is left", () -> waiting() == 0);
     }
 
     @Test
     void leavesTheQueueWhenTheConnectionIsReset() throws IOException {
-        try (Socket client = waitingClient("60s")) {
-            client.setSoLinger(true, 0);
+        try (var client = waitingClient("60s")) {
+            client.socket.setSoLinger(true, 0);
         }
         Eventually.await("the queue is left", () -> waiting() == 0);
     }
 
     @Test
     void waitsOnForAClientThatOnlyStoppedSending() throws IOException {
-        try (Socket client = waitingClient("60s")) {
-            client.shutdownOutput();
+        try (var client = waitingClient("60s")) {
+            client.socket.shutdownOutput();
             // Long enough for some looks at the connection.
             http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
             assertThat(waiting()).isEqualTo(1);
             http.delete(path("first")).is(204);
 
-            assertThat(answer(client)).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
         }
     }
 
     @Test
     void tellsAClientThatOnlyStoppedSendingWhenItsTimeIsOver() throws IOException {
-        try (Socket client = waitingClient("1s")) {
+        try (var client = waitingClient("1s")) {
             long stopped = System.nanoTime();
-            client.shutdownOutput();
+            client.socket.shutdownOutput();
 
-            assertThat(answer(client)).startsWith("HTTP/1.1 409");
+            assertThat(client.answer()).startsWith("HTTP/1.1 409");
             assertThat(Duration.ofNanos(System.nanoTime() - stopped)).isGreaterThan(Duration.ofMillis(500));
         }
     }
 
     @Test
     void leavesTheQueueWhenAClientHangsUpThatHadStoppedSending() throws IOException {
-        try (Socket client = waitingClient("60s")) {
-            client.shutdownOutput();
+        try (var client = waitingClient("60s")) {
+            client.socket.shutdownOutput();
             http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
             assertThat(waiting()).isEqualTo(1);
         }
@@ -190,10 +186,10 @@ class WaitingTest {
 
     @Test
     void leavesTheQueueWhenAClientHangsUpThatWasServedBeforeOnTheSameConnection() throws IOException {
-        try (Socket client = new Socket("localhost", http.port())) {
-            send(client, "GET /v1/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n");
-            assertThat(answer(client)).startsWith("HTTP/1.1 200");
-            send(client, putRequest("60s"));
+        try (var client = PlainConnection.to(http.port())) {
+            client.send("GET /v1/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            assertThat(client.answer()).startsWith("HTTP/1.1 200");
+            client.send(putRequest("60s"));
             Eventually.await("it waits", () -> waiting() == 1);
         }
         Eventually.await("the queue is left", () -> waiting() == 0);
@@ -201,15 +197,15 @@ class WaitingTest {
 
     @Test
     void goesOnWhileTheClientSendsItsNextRequestAhead() throws IOException {
-        try (Socket client = waitingClient("60s")) {
-            send(client, "GET /v1/locks/pipelined HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        try (var client = waitingClient("60s")) {
+            client.send("GET /v1/locks/pipelined HTTP/1.1\r\nHost: localhost\r\n\r\n");
             // Long enough for some looks at the connection.
             http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
             assertThat(waiting()).isEqualTo(1);
             http.delete(path("first")).is(204);
 
-            assertThat(answer(client)).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
-            assertThat(answer(client)).startsWith("HTTP/1.1 200").contains("pipelined");
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("pipelined");
         }
     }
 
@@ -244,9 +240,9 @@ class WaitingTest {
     }
 
     /** A client that waits for the lock on a connection of its own. */
-    private Socket waitingClient(String wait) throws IOException {
-        Socket client = new Socket("localhost", http.port());
-        send(client, putRequest(wait));
+    private PlainConnection waitingClient(String wait) {
+        var client = PlainConnection.to(http.port());
+        client.send(putRequest(wait));
         Eventually.await("it waits", () -> waiting() == 1);
         return client;
     }
@@ -255,27 +251,5 @@ class WaitingTest {
         String json = body(http.session(), wait);
         return "PUT " + path("b") + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
                 + json.length() + "\r\n\r\n" + json;
-    }
-
-    private static void send(Socket client, String request) throws IOException {
-        client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        client.getOutputStream().flush();
-    }
-
-    /** One answer, with its body as long as its Content-Length says. */
-    private static String answer(Socket client) throws IOException {
-        client.setSoTimeout(10_000);
-        InputStream in = client.getInputStream();
-        var head = new StringBuilder();
-        while (head.indexOf("\r\n\r\n") < 0) {
-            int read = in.read();
-            if (read < 0) {
-                throw new AssertionError("the connection ended after: " + head);
-            }
-            head.append((char) read);
-        }
-        var length = Pattern.compile("Content-Length: ([0-9]+)").matcher(head);
-        int left = length.find() ? Integer.parseInt(length.group(1)) : 0;
-        return head + new String(in.readNBytes(left), StandardCharsets.UTF_8);
     }
 }
