@@ -59,11 +59,14 @@ public final class SynodCli {
     }
 
     /** Executes several verbs in this process, with {@code ,} between them. */
-    private static int rehearse(String[] lines, SnapshotTools backups) {
+    private static int rehearse(String[] words, SnapshotTools backups) {
         int worst = 0;
-        for (var line : String.join(" ", lines).split(" , ", -1)) {
-            var arguments = line.split(" ", -1);
-            worst = Math.max(worst, line(backups, arguments[0]).execute(arguments));
+        for (int from = 0; from < words.length; ) {
+            var arguments = Arrays.stream(words, from, words.length)
+                    .takeWhile(word -> !word.equals(","))
+                    .toArray(String[]::new);
+            worst = Math.max(worst, line(backups, words[from]).execute(arguments));
+            from += arguments.length + 1;
         }
         return worst;
     }

@@ -1,0 +1,33 @@
+package dev.synod.server.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The launcher goes on if a step of its training fails. Then only the cache shows that something is missing. */
+@Timeout(120)
+class ClassCacheIT {
+
+    @Test
+    void hasTheClassesOfKeepAlivesAndSnapshots() throws IOException {
+        var command = Packaged.command(Packaged.APPLICATION, List.of("-XX:+PrintSharedArchiveAndExit"), List.of());
+        var listing = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (var lines = listing.inputReader().lines()) {
+            var words = lines.flatMap(line -> Stream.of(line.split(" ")))
+                    .filter(word -> word.startsWith("dev.synod.") && !word.contains("Lambda"))
+                    .toList();
+
+            assertThat(words)
+                    .contains(
+                            "dev.synod.service.SessionService$Lookup",
+                            "dev.synod.node.SnapshotCodec",
+                            "dev.synod.coordination.event.EventCodec");
+        } finally {
+            listing.destroyForcibly();
+        }
+    }
+}
