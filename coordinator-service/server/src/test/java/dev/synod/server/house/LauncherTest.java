@@ -145,6 +145,9 @@ class LauncherTest {
                 .as("a cache that was made without the optimizing compiler halves the speed of a node")
                 .contains(" server ")
                 .doesNotContain("TieredStopAtLevel");
+        assertThat(Files.readString(application.resolve("verbs.aot")).split(" , "))
+                .as("the trainee did not start, and a verb without a URL would go to the user's own node")
+                .allMatch(verb -> verb.contains(" --url="));
         assertThat(application.resolve("verbs")).content().contains("verbs.aot", "\"" + jar + "\"");
         assertThat(synod("server").said()).endsWith("@" + application.resolve("options") + " server\n");
         assertThat(synod("status").said()).endsWith("@" + application.resolve("verbs") + " status\n");
