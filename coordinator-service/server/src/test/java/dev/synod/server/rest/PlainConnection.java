@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.regex.Pattern;
 
 /** A connection on which a test decides when each byte is sent. */
@@ -18,15 +19,15 @@ class PlainConnection implements AutoCloseable {
 
     static PlainConnection to(int port) {
         var connection = new PlainConnection();
-        connection.connect(port);
+        connection.connect(port, Duration.ofSeconds(10));
         return connection;
     }
 
-    void connect(int port) {
+    void connect(int port, Duration patience) {
         try {
             socket.setReceiveBufferSize(4 << 10);
             socket.connect(new InetSocketAddress("localhost", port));
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout((int) patience.toMillis());
             socket.setTcpNoDelay(true);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -433,7 +433,7 @@ class RequestLoopTest {
 
         void connect() {
             sockets.add(socket);
-            connect(http.port());
+            connect(http.port(), Duration.ofSeconds(20));
         }
 
         /** For a connection that Tomcat has. Returns when its request waits for a place. */
