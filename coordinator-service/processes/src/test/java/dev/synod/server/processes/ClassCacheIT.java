@@ -18,7 +18,7 @@ class ClassCacheIT {
         var listing = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var lines = listing.inputReader().lines()) {
             var words = lines.flatMap(line -> Stream.of(line.split(" ")))
-                    .filter(word -> word.startsWith("dev.synod.") && !word.contains("Lambda"))
+                    .filter(word -> word.startsWith("dev.synod."))
                     .toList();
 
             assertThat(words)
