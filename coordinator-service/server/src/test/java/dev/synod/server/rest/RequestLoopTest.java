@@ -295,6 +295,18 @@ class RequestLoopTest {
         }
     }
 
+    @Test
+    void givesAPlaceThatAThreadHasFreedToTheQueueBeforeANewRequest() {
+        var newcomer = stopTheTime();
+        try (var _ = new TakenPlaces(server)) {
+            client.sendToTheLoop(request("GET", lock, ""));
+        }
+        coordinator.answerNext(Asked.READ, CompletableFuture.completedFuture(new Answer.NoQuorum<>()));
+
+        assertThat(newcomer.ask(request("GET", lock, ""))).contains(" 200 ");
+        assertThat(client.answer()).contains("no-quorum");
+    }
+
     /** The first of the two takes longer than a round may. */
     @Test
     void keepsARequestInTheQueueUntilTheNextRound() {

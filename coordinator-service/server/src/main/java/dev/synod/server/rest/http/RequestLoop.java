@@ -143,6 +143,9 @@ final class RequestLoop {
     }
 
     private void serveQueues() {
+        if (queues.isEmpty()) {
+            return;
+        }
         queues.values().forEach(this::serve);
         queues.values().removeIf(Map::isEmpty);
         serveQueuesLater();
@@ -219,6 +222,7 @@ final class RequestLoop {
             if (running.isPresent() || queued.isPresent()) {
                 leave();
             } else if (isOwned) {
+                serveQueues(); // a thread may have freed a place, and those that wait come first
                 work(this::read);
             }
         }
