@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Three nodes of 256 MB heap are offered three times the events that they take, and then with thousands of idle
  * connections and half requests besides. Run by {@code scripts/endure overload}.
+ *
+ * <p>The JVMs get faster for minutes, and a shared machine may get twice as slow within one. So a minute of overload
+ * shows only a collapse. A smaller loss shows in short turns of overload and of the best load.
  */
 class OverloadEndurance {
 
@@ -25,6 +28,8 @@ class OverloadEndurance {
     private static final int CONNECTIONS = 1_200;
     private static final int MORE_CONNECTIONS = 5_000;
     private static final int KEEPERS = 20;
+    private static final int TURNS = 8;
+    private static final Duration TURN = Duration.ofSeconds(4);
     private static final byte[] HALF =
             "POST /v1/topics/t/events HTTP/1.1\r\nHost: loc".getBytes(StandardCharsets.US_ASCII);
 
@@ -36,45 +41,72 @@ class OverloadEndurance {
             var target = EventLoad.open(ports, 50);
             EventLoad.run(target, 48, 1e9, Duration.ofSeconds(15)); // until the code is compiled
             double best = 0;
+            int bestClients = 0;
             for (int clients : List.of(16, 48, 96, 192)) {
                 var outcome = EventLoad.run(target, clients, 1e9, Duration.ofSeconds(8));
                 System.out.println(clients + " clients, one event after the other: " + outcome);
-                best = Math.max(best, outcome.goodput());
+                if (outcome.goodput() > best) {
+                    best = outcome.goodput();
+                    bestClients = clients;
+                }
             }
             int president = cluster.president();
             long memoryBefore = memory(cluster);
             var kept = new Keepers(ports);
-            var overload = EventLoad.run(target, CONNECTIONS, 3 * best, LASTS);
+            var overload = overload(target, 3 * best, 0, LASTS);
             System.out.printf("%.0f events/s offered: %s%n", 3 * best, overload);
             long memoryBetween = memory(cluster);
-            var idle = new ArrayList<Socket>();
-            EventLoad.Outcome crowded;
-            try {
-                for (int i = 0; i < MORE_CONNECTIONS; i++) {
-                    var socket = new Socket(InetAddress.getLoopbackAddress(), ports.get(i % 3));
-                    socket.getOutputStream().write(i % 2 == 0 ? HALF : new byte[0]);
-                    idle.add(socket);
-                }
-                crowded = EventLoad.run(target, CONNECTIONS, 3 * best, LASTS);
-                System.out.printf("the same with %d more connections: %s%n", MORE_CONNECTIONS, crowded);
-            } finally {
-                for (var socket : idle) {
-                    socket.close();
-                }
-            }
+            var crowded = overload(target, 3 * best, MORE_CONNECTIONS, LASTS);
+            System.out.printf("the same with %d more connections: %s%n", MORE_CONNECTIONS, crowded);
             long memoryAfter = memory(cluster);
             System.out.printf("MiB of the largest node: %d before, %d between, %d after%n",
                     memoryBefore >> 20, memoryBetween >> 20, memoryAfter >> 20);
+            var shares = sharesInTurns(target, bestClients);
             var lost = kept.end();
             int after = cluster.president();
             System.out.printf("president before %d, after %d; sessions lost: %s%n", president, after, lost);
             assertThat(lost).isEmpty();
             assertThat(after).isEqualTo(president);
             assertThat(memoryAfter).isLessThan(memoryBefore * 5 / 4);
+            assertThat(shares).allSatisfy(share -> assertThat(share).isGreaterThan(0.8));
             for (var outcome : List.of(overload, crowded)) {
-                assertThat(outcome.goodput()).isGreaterThan(0.8 * best);
+                assertThat(outcome.goodput()).isGreaterThan(0.5 * best);
                 assertThat(outcome.refused().within(0.5)).isLessThan(50);
                 assertThat(outcome.refused().within(0.99)).isLessThan(250);
+            }
+        }
+    }
+
+    /** What the cluster does under overload, without and with more connections, as shares of its best. */
+    private static List<Double> sharesInTurns(EventLoad.Target target, int bestClients) throws IOException {
+        double best = 0;
+        double overloaded = 0;
+        double crowded = 0;
+        for (int turn = 0; turn < TURNS; turn++) {
+            double rate = EventLoad.run(target, bestClients, 1e9, TURN).goodput();
+            best += rate;
+            overloaded += overload(target, 3 * rate, 0, TURN).goodput();
+            crowded += overload(target, 3 * rate, MORE_CONNECTIONS, TURN).goodput();
+        }
+        System.out.printf("in turns: %.0f events/s at best, %.0f %% of it under overload, %.0f %% with %d more%n",
+                best / TURNS, 100 * overloaded / best, 100 * crowded / best, MORE_CONNECTIONS);
+        return List.of(overloaded / best, crowded / best);
+    }
+
+    /** Offers {@code rate} events a second, while {@code more} connections are idle or have half a request. */
+    private static EventLoad.Outcome overload(EventLoad.Target target, double rate, int more, Duration lasts)
+            throws IOException {
+        var idle = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i < more; i++) {
+                var socket = new Socket(InetAddress.getLoopbackAddress(), target.ports().get(i % 3));
+                idle.add(socket);
+                socket.getOutputStream().write(i % 2 == 0 ? HALF : new byte[0]);
+            }
+            return EventLoad.run(target, CONNECTIONS, rate, lasts);
+        } finally {
+            for (var socket : idle) {
+                socket.close();
             }
         }
     }
