@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Timeout;
  * connections and half requests besides. Run by {@code scripts/endure overload}.
  *
  * <p>The JVMs get faster for minutes, and a shared machine may get twice as slow within one. So a minute of overload
- * shows only a collapse. A smaller loss shows in short turns of overload and of the best load.
+ * shows only a collapse. A smaller loss shows in short turns of overload and of the best load. The turns do not show a
+ * loss that lasts after the overload, and they end before the time limit of the half requests.
  */
 class OverloadEndurance {
 
@@ -84,6 +85,7 @@ class OverloadEndurance {
         double crowded = 0;
         for (int turn = 0; turn < TURNS; turn++) {
             double rate = EventLoad.run(target, bestClients, 1e9, TURN).goodput();
+            assertThat(rate).isPositive();
             best += rate;
             overloaded += overload(target, 3 * rate, 0, TURN).goodput();
             crowded += overload(target, 3 * rate, MORE_CONNECTIONS, TURN).goodput();

@@ -300,8 +300,8 @@ class RequestLoopTest {
         var newcomer = stopTheTime();
         try (var _ = new TakenPlaces(server)) {
             client.sendToTheLoop(request("GET", lock, ""));
+            coordinator.answerNext(Asked.READ, CompletableFuture.completedFuture(new Answer.NoQuorum<>()));
         }
-        coordinator.answerNext(Asked.READ, CompletableFuture.completedFuture(new Answer.NoQuorum<>()));
 
         assertThat(newcomer.ask(request("GET", lock, ""))).contains(" 200 ");
         assertThat(client.answer()).contains("no-quorum");
