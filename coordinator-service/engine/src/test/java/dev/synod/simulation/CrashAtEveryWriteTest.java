@@ -13,6 +13,7 @@ import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Plan;
 import dev.synod.simulation.world.Trouble;
 import dev.synod.simulation.world.World;
+import dev.synod.testreport.Slow;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * seldom hits the moment between a write and its fsync that matters.
  */
 @Execution(ExecutionMode.CONCURRENT) // each run is a world of its own, and no core idles at the end
+@Slow("only here does each node crash at each step of a snapshot")
 class CrashAtEveryWriteTest {
 
     private static final int WRITES = 30;

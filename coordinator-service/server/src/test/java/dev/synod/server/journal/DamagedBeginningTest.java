@@ -10,6 +10,7 @@ import dev.synod.node.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.SimulatedDisk;
+import dev.synod.testreport.Slow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * says that it is damaged, and never something else. See {@link DamageTest} for journals without a snapshot.
  */
 @ExtendWith(Quiet.class)
+@Slow("only here is a journal over a snapshot damaged in every place")
 class DamagedBeginningTest {
 
     private static final int HEADER = 4096;
