@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Timeout;
  * Three nodes of 256 MB heap are offered three times the events that they take, and then with thousands of idle
  * connections and half requests besides. Run by {@code scripts/endure overload}.
  *
- * <p>The JVMs get faster for minutes, and a shared machine may get twice as slow within one. So a minute of overload
- * shows only a collapse. A smaller loss shows in short turns of overload and of the best load. The turns do not show a
- * loss that lasts after the overload, and they end before the time limit of the half requests.
+ * <p>The JVMs get faster for minutes, and a shared machine may get twice as slow within one. So a minute of overload is
+ * compared with the best load just before and just after it, and the lower of the two counts. That would hide a loss
+ * that lasts, so the best load at the end must also be half of the first. Short turns of overload and of the best load
+ * are more exact, but they end before the time limit of the half requests.
  */
 class OverloadEndurance {
 
@@ -31,6 +32,7 @@ class OverloadEndurance {
     private static final int KEEPERS = 20;
     private static final int TURNS = 8;
     private static final Duration TURN = Duration.ofSeconds(4);
+    private static final Duration BESIDE = Duration.ofSeconds(10);
     private static final byte[] HALF =
             "POST /v1/topics/t/events HTTP/1.1\r\nHost: loc".getBytes(StandardCharsets.US_ASCII);
 
@@ -51,17 +53,22 @@ class OverloadEndurance {
                     bestClients = clients;
                 }
             }
+            double half = best / 2;
             int president = cluster.president();
             long memoryBefore = memory(cluster);
             var kept = new Keepers(ports);
-            var overload = overload(target, 3 * best, 0, LASTS);
-            System.out.printf("%.0f events/s offered: %s%n", 3 * best, overload);
+            double before = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            var overload = overload(target, 3 * before, 0, LASTS);
+            System.out.printf("%.0f events/s offered: %s%n", 3 * before, overload);
             long memoryBetween = memory(cluster);
-            var crowded = overload(target, 3 * best, MORE_CONNECTIONS, LASTS);
-            System.out.printf("the same with %d more connections: %s%n", MORE_CONNECTIONS, crowded);
+            double between = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            var crowded = overload(target, 3 * between, MORE_CONNECTIONS, LASTS);
+            System.out.printf("%.0f offered, with %d more connections: %s%n", 3 * between, MORE_CONNECTIONS, crowded);
             long memoryAfter = memory(cluster);
             System.out.printf("MiB of the largest node: %d before, %d between, %d after%n",
                     memoryBefore >> 20, memoryBetween >> 20, memoryAfter >> 20);
+            double last = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            System.out.printf("events/s at best: %.0f before, %.0f between, %.0f after%n", before, between, last);
             var shares = sharesInTurns(target, bestClients);
             var lost = kept.end();
             int after = cluster.president();
@@ -70,8 +77,11 @@ class OverloadEndurance {
             assertThat(after).isEqualTo(president);
             assertThat(memoryAfter).isLessThan(memoryBefore * 5 / 4);
             assertThat(shares).allSatisfy(share -> assertThat(share).isGreaterThan(0.8));
+            assertThat(List.of(before, between, last)).allSatisfy(rate -> assertThat(rate).isGreaterThan(half));
+            assertThat(overload.goodput()).isGreaterThan(0.8 * Math.min(before, between));
+            assertThat(crowded.goodput()).isGreaterThan(0.8 * Math.min(between, last));
             for (var outcome : List.of(overload, crowded)) {
-                assertThat(outcome.goodput()).isGreaterThan(0.5 * best);
+                assertThat(outcome.goodput()).isGreaterThan(half);
                 assertThat(outcome.refused().within(0.5)).isLessThan(50);
                 assertThat(outcome.refused().within(0.99)).isLessThan(250);
             }
