@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -45,19 +46,46 @@ public final class SnapshotCodec {
     private SnapshotCodec() {}
 
     public static byte[] encode(SnapshotContents contents) {
-        var metadata = contents.foundation();
+        return encode(contents.foundation(), contents.difference(), EncodableState.of(contents.state()));
+    }
+
+    /**
+     * What writes a state.
+     *
+     * @param writeTo writes the same bytes at each call, and returns its argument
+     * @param memory about how many bytes the state takes in memory
+     */
+    record EncodableState(UnaryOperator<Writer> writeTo, long memory) {
+
+        /** Reads the state at each call. */
+        static EncodableState of(CoordinationState state) {
+            return new EncodableState(state::writeTo, state.memory().used());
+        }
+
+        /** Reads the state now, and so does not depend on its later changes. */
+        static EncodableState copyOf(CoordinationState state) {
+            return new EncodableState(state.writeTo(Writer.draft())::writeTo, state.memory().used());
+        }
+
+        /** See {@link StateDigest}. */
+        long digest() {
+            return writeTo.apply(Writer.counting()).checksum();
+        }
+    }
+
+    static byte[] encode(SnapshotMetadata metadata, Optional<StateDigest> difference, EncodableState state) {
         var rules = new ArrayList<byte[]>();
-        int head = HEAD + Integer.BYTES + (contents.difference().isPresent() ? 2 * Long.BYTES : 0);
+        int head = HEAD + Integer.BYTES + (difference.isPresent() ? 2 * Long.BYTES : 0);
         for (var configuration : metadata.configurations().values()) {
             byte[] rule = ConfigurationCodec.encode(configuration);
             rules.add(rule);
             head += Long.BYTES + Integer.BYTES + rule.length;
         }
-        byte[] bytes = write(contents.state(), head, Integer.BYTES);
+        byte[] bytes = write(state, head, Integer.BYTES);
         var buffer = ByteBuffer.wrap(bytes)
-                .putLong(contents.difference().isPresent() ? MAGIC_OF_WRONG : MAGIC)
+                .putLong(difference.isPresent() ? MAGIC_OF_WRONG : MAGIC)
                 .putInt(VERSION);
-        contents.difference().ifPresent(digest -> buffer.putLong(digest.slot().number()).putLong(digest.value()));
+        difference.ifPresent(digest -> buffer.putLong(digest.slot().number()).putLong(digest.value()));
         buffer.putLong(metadata.through().number())
                 .putLong(metadata.opened().round())
                 .putInt(metadata.opened().node().number())
@@ -76,10 +104,11 @@ public final class SnapshotCodec {
      * Writes the state between so many other bytes, in one array: a copy might not fit in the heap, and a large array
      * cannot grow without one. An int is enough for its size, since no state is larger than {@link StateMeter#MOST}.
      */
-    private static byte[] write(CoordinationState state, int before, int after) {
-        boolean isLarge = state.memory().used() > LARGE;
-        var out = isLarge ? new Writer(before + state.writeTo(Writer.counting()).size() + after) : new Writer();
-        return state.writeTo(out.skip(before)).skip(after).bytes();
+    private static byte[] write(EncodableState state, int before, int after) {
+        var out = state.memory() > LARGE
+                ? new Writer(before + state.writeTo().apply(Writer.counting()).size() + after)
+                : new Writer();
+        return state.writeTo().apply(out.skip(before)).skip(after).bytes();
     }
 
     /**

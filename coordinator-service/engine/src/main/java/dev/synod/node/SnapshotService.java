@@ -1,6 +1,5 @@
 package dev.synod.node;
 
-import dev.synod.coordination.codec.Writer;
 import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Takes snapshots, sends them to peers that are too far behind, and fetches one if this node is too far behind.
@@ -67,6 +65,7 @@ final class SnapshotService {
     private final AppliedState state;
     private final Consumer<Runnable> loop;
     private final Consumer<StateDigest> digested;
+    private final StateEncoder encoder;
     private final LedgerRoom room;
     private final long heartbeat;
     private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
@@ -98,6 +97,7 @@ final class SnapshotService {
         this.state = state;
         this.loop = loop;
         this.digested = digested;
+        encoder = new StateEncoder(ports.background(), loop, consensus, state);
         room = new LedgerRoom(consensus, settings.limits().ledger().bytes());
         heartbeat = settings.heartbeat().toNanos();
     }
@@ -179,11 +179,7 @@ final class SnapshotService {
         if (isDue(settings.limits().ledger().slots() / 2) && mayTake(now)) {
             take(now);
         } else {
-            var contents = still();
-            inBackground(() -> contents.state().writeTo(Writer.counting()).checksum(), checksum -> {
-                digested.accept(new StateDigest(slot, checksum));
-                consensus.delivery().resume();
-            });
+            encoder.digest(checksum -> digested.accept(new StateDigest(slot, checksum)));
         }
     }
 
@@ -197,22 +193,24 @@ final class SnapshotService {
         shipping = shipping.filter(sent -> sent.snapshot().bytes().length < settings.limits().ledger().bytes() / 2);
         failedAt = Optional.of(now); // cleared after success
         var mark = difference;
-        // A mark must not wait for other decrees. The right state replaces this snapshot soon.
-        Supplier<Optional<Snapshot>> made = needsMark()
-                ? () -> ports.journal().snapshot().map(stored -> marked(stored, mark))
-                : encodedNow();
-        inBackground(() -> made.get().filter(this::keep).map(Snapshot::through), through -> {
+        Consumer<Optional<Slot>> stored = through -> {
             kept = through.map(slot -> new Kept(slot, Optional.empty(), mark.isPresent()));
             busy = kept.isPresent();
-        });
+        };
+        if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
+            encoder.inBackground(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
+        } else {
+            encoder.snapshot(mark, snapshot -> encoder.inBackground(() -> keep(snapshot), stored));
+        }
     }
 
-    private boolean keep(Snapshot snapshot) {
+    /** Stores a snapshot and returns its last slot; empty if the disk has no room. */
+    private Optional<Slot> keep(Snapshot snapshot) {
         if (isCompared(snapshot.through())) {
             var digest = new StateDigest(snapshot.through(), SnapshotCodec.digest(snapshot.bytes()));
             loop.accept(() -> digested.accept(digest));
         }
-        return ports.journal().storeSnapshot(snapshot);
+        return ports.journal().storeSnapshot(snapshot) ? Optional.of(snapshot.through()) : Optional.empty();
     }
 
     private static Snapshot marked(Snapshot stored, Optional<StateDigest> mark) {
@@ -224,24 +222,6 @@ final class SnapshotService {
         return new Snapshot(contents.through(), SnapshotCodec.encode(contents));
     }
 
-    /**
-     * Returns the state as it is now, for a background thread. Until {@link DecreeDelivery#resume}, the loop delivers
-     * no decrees. It goes on voting, so the presidency does not depend on the size of the state.
-     */
-    private SnapshotContents still() {
-        consensus.delivery().pause();
-        return new SnapshotContents(consensus.metadata(), state.whole(), difference);
-    }
-
-    private Supplier<Optional<Snapshot>> encodedNow() {
-        var contents = still();
-        return () -> {
-            var snapshot = encode(contents);
-            loop.accept(consensus.delivery()::resume); // to store it takes longer
-            return Optional.of(snapshot);
-        };
-    }
-
     /** Makes a snapshot of all delivered decrees and passes it to {@code wanted}. Does not store it. */
     void make(Consumer<Snapshot> wanted) {
         if (making.isPresent()) {
@@ -250,25 +230,12 @@ final class SnapshotService {
         }
         var all = new ArrayList<>(List.of(wanted));
         making = Optional.of(all);
-        var contents = still();
-        inBackground(() -> encode(contents), snapshot -> {
+        consensus.delivery().pause(); // until the end, so that those who ask meanwhile can share this snapshot
+        var contents = new SnapshotContents(consensus.metadata(), state.whole(), difference);
+        encoder.inBackground(() -> encode(contents), snapshot -> {
             making = Optional.empty();
             all.forEach(one -> one.accept(snapshot));
             consensus.delivery().resume();
-        });
-    }
-
-    /** Runs {@code work} in the background, then {@code then} on the loop. An exception ends the node. */
-    private <T> void inBackground(Supplier<T> work, Consumer<T> then) {
-        ports.background().execute(() -> {
-            try {
-                var result = work.get();
-                loop.accept(() -> then.accept(result));
-            } catch (RuntimeException | Error failed) {
-                loop.accept(() -> {
-                    throw failed;
-                });
-            }
         });
     }
 
@@ -388,7 +355,7 @@ final class SnapshotService {
             }
         } else if (!loading && !busy) { // two snapshots in memory would be too many; the peer asks again
             loading = true;
-            inBackground(() -> ports.journal().snapshot(), loaded -> {
+            encoder.inBackground(() -> ports.journal().snapshot(), loaded -> {
                 loading = false;
                 loaded.ifPresentOrElse(snapshot -> ship(peer, snapshot, now), () -> shipFirst(peer, now));
             });
@@ -478,7 +445,7 @@ final class SnapshotService {
 
     private void store(Snapshot snapshot) {
         busy = true;
-        inBackground(() -> {
+        encoder.inBackground(() -> {
             try {
                 var contents = read(snapshot);
                 int needed = contents.foundation().latest().level();

@@ -153,6 +153,26 @@ class PausedDeliveryTest {
     }
 
     @Test
+    void aPresidentAnswersWhileItEncodesItsEvents() {
+        var journal = table.journal(president.status().self());
+        table.holdBackground();
+        var published = publishPastASnapshot(president);
+        table.advance(Duration.ofSeconds(1));
+        assertThat(published.getLast()).isNotDone();
+
+        table.stepBackground();
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(published).allMatch(CompletableFuture::isDone);
+        table.releaseBackground();
+        table.advance(Duration.ofSeconds(1));
+        var stored = SnapshotCodec.decode(journal.snapshot().orElseThrow().bytes());
+        assertThat(stored.through().number()).isEqualTo(100);
+        assertThat(stored.state().applied().number()).isEqualTo(100);
+        assertThat(stored.state().sizes().events()).isBetween(90L, 100L);
+    }
+
+    @Test
     void aPresidentStaysPresidentAndAnswersLater() {
         table.holdBackground();
         var published = publishPastASnapshot(president);

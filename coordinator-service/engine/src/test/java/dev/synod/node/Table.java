@@ -149,6 +149,13 @@ final class Table {
         }
     }
 
+    /** Does the work in the background that was held so far, and holds what follows from it. */
+    void stepBackground() {
+        for (int left = held.size(); left > 0; left--) {
+            held.remove().run();
+        }
+    }
+
     ReplayableJournal journal(NodeId node) {
         return journals.getOrDefault(node, new ReplayableJournal());
     }

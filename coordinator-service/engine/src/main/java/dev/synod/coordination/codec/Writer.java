@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /** Writes the basic values that commands and states consist of. */
@@ -21,6 +24,11 @@ public final class Writer {
     private boolean isCounting;
     private final CRC32C checksum = new CRC32C();
     private int counted;
+    private boolean isDraft;
+    private final List<Postponed> postponed = new ArrayList<>();
+
+    /** What a draft has not written yet. It belongs before the byte at {@code offset}. */
+    private record Postponed(int offset, Consumer<Writer> write) {}
 
     public Writer() {
         this(128);
@@ -36,6 +44,26 @@ public final class Writer {
         var writer = new Writer(4_096);
         writer.isCounting = true;
         return writer;
+    }
+
+    /**
+     * Creates a writer that only notes the values of {@link #each} and {@link #shared}, which takes much less time than
+     * to write them. Its only use is {@link #writeTo}.
+     */
+    public static Writer draft() {
+        var writer = new Writer();
+        writer.isDraft = true;
+        return writer;
+    }
+
+    /** Writes to {@code out} all that this {@link #draft} was given, and returns {@code out}. */
+    public Writer writeTo(Writer out) {
+        int from = 0;
+        for (var next : postponed) {
+            next.write().accept(out.copy(bytes, from, next.offset() - from));
+            from = next.offset();
+        }
+        return out.copy(bytes, from, length - from);
     }
 
     /** Writes one byte, 0 to 127, that says which kind of value follows. */
@@ -81,20 +109,18 @@ public final class Writer {
 
     /** Writes the length in bytes, then the text in UTF-8. */
     public Writer text(String text) {
-        byte[] encoded = text.getBytes(UTF_8);
-        number(encoded.length);
-        room(encoded.length);
-        System.arraycopy(encoded, 0, bytes, length, encoded.length);
-        length += encoded.length;
-        return this;
+        return block(text.getBytes(UTF_8));
     }
 
     /** Writes the length, then the bytes. */
     public Writer block(byte[] block) {
-        number(block.length);
-        room(block.length);
-        System.arraycopy(block, 0, bytes, length, block.length);
-        length += block.length;
+        return number(block.length).copy(block, 0, block.length);
+    }
+
+    private Writer copy(byte[] source, int offset, int count) {
+        room(count);
+        System.arraycopy(source, offset, bytes, length, count);
+        length += count;
         return this;
     }
 
@@ -122,11 +148,29 @@ public final class Writer {
         return this;
     }
 
+    /** Writes the values, without their number. They must be immutable; the list may change afterwards. */
+    public <T> Writer each(List<T> values, BiConsumer<T, Writer> write) {
+        if (isDraft) {
+            var present = List.copyOf(values);
+            return postpone(out -> out.each(present, write));
+        }
+        values.forEach(value -> write.accept(value, this));
+        return this;
+    }
+
+    private Writer postpone(Consumer<Writer> write) {
+        postponed.add(new Postponed(length, write));
+        return this;
+    }
+
     /**
      * Writes a value that may occur again. The first time, it writes 0 and the value; later, the number of the value
-     * among all shared values. The value needs {@code equals} and {@code hashCode}.
+     * among all shared values. The value must be immutable, and needs {@code equals} and {@code hashCode}.
      */
     public <T> Writer shared(T value, BiConsumer<Writer, T> write) {
+        if (isDraft) {
+            return postpone(out -> out.shared(value, write)); // its number depends on what is postponed before it
+        }
         Integer number = shared.get(value);
         if (number != null) {
             return number(number);

@@ -398,11 +398,12 @@ public final class TopicTable {
 
     /** Returns about how many bytes the topics, their events and the processes take. This visits every event. */
     public long bytes() {
-        long bytes = processes.bytes() + former.bytes();
-        for (TopicEntry entry : topics.values()) {
-            bytes += entry.countBytes();
-        }
-        return bytes;
+        return processes.bytes() + former.bytes() + topics.values().stream().mapToLong(TopicEntry::countBytes).sum();
+    }
+
+    /** Returns about how many bytes the stored events take. This visits every topic. */
+    public long eventBytes() {
+        return topics.values().stream().mapToLong(TopicEntry::bytes).sum();
     }
 
     public Window window() {
@@ -447,7 +448,7 @@ public final class TopicTable {
         for (TopicEntry entry : topics.values()) {
             out.text(entry.name().text()).number(entry.last()).number(entry.events().size());
             out.tag(untrimmed.containsKey(entry.name().text()) ? 1 : 0).number(entry.deletedThrough());
-            entry.events().forEach(event -> EventCodec.write(event, out));
+            out.each(entry.events(), EventCodec::write);
         }
         former.write(out, Writer::number);
     }

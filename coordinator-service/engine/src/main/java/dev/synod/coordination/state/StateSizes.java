@@ -11,6 +11,7 @@ import dev.synod.coordination.TopicView;
  * @param elections elections with candidates
  * @param jobs jobs with stored runs
  * @param events the stored events of all topics
+ * @param eventBytes about how much of the state's memory these events take
  */
 public record StateSizes(
         int sessions,
@@ -22,6 +23,7 @@ public record StateSizes(
         int jobs,
         int topics,
         long events,
+        long eventBytes,
         int cursors) {
 
     /** The parts of the state that have entries. */
@@ -41,6 +43,7 @@ public record StateSizes(
                     runs.count(),
                     topics.size(),
                     topics.values().stream().mapToLong(TopicView::events).sum(),
+                    publishing.topics().eventBytes(),
                     publishing.cursors().count());
         }
     }

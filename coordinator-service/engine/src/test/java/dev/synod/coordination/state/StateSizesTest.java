@@ -11,7 +11,7 @@ class StateSizesTest {
 
     @Test
     void holdsThatWaitAreCountedApartFromThoseThatHaveTheirLock() {
-        assertThat(play.coordination.sizes()).isEqualTo(new StateSizes(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        assertThat(play.coordination.sizes()).isEqualTo(new StateSizes(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         var mine = play.open("mine");
         var other = play.open("other");
         play.ask(Ask.of("ledger", "a").in(mine));
@@ -22,7 +22,9 @@ class StateSizesTest {
         play.enter("y", other, 0);
 
         // Events: two sessions, two grants, two waits, two candidates and a leader; in three topics.
-        assertThat(play.coordination.sizes()).isEqualTo(new StateSizes(2, 2, 2, 2, 1, 2, 0, 3, 9, 0));
+        long eventBytes = play.coordination.sizes().eventBytes();
+        assertThat(play.coordination.sizes()).isEqualTo(new StateSizes(2, 2, 2, 2, 1, 2, 0, 3, 9, eventBytes, 0));
+        assertThat(eventBytes).isBetween(9 * 330L, play.coordination.memory().used() - 1);
 
         play.close(mine);
 

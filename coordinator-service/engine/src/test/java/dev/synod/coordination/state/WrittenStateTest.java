@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StateChange;
+import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import java.nio.ByteBuffer;
@@ -53,6 +54,19 @@ class WrittenStateTest {
                 same(copy, history);
             }
         }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aDraftDoesNotChangeWithTheState(long seed) {
+        var history = new RandomHistory(seed).steps((int) seed);
+        byte[] written = history.coordination().write();
+        var draft = history.coordination().writeTo(Writer.draft());
+
+        assertThat(history.steps(100).coordination().write()).isNotEqualTo(written);
+
+        assertThat(draft.writeTo(new Writer()).bytes()).isEqualTo(written);
+        assertThat(draft.writeTo(Writer.counting()).checksum()).isEqualTo(Writer.checksum(ByteBuffer.wrap(written)));
     }
 
     /** A walk that never meets a case proves nothing about it. */
