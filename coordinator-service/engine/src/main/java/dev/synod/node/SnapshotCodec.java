@@ -50,12 +50,12 @@ public final class SnapshotCodec {
     }
 
     /**
-     * What writes a state.
+     * A state, or a recording of it.
      *
-     * @param writeTo writes the same bytes at each call, and returns its argument
+     * @param encoding writes the same bytes at each call, and returns its argument
      * @param memory about how many bytes the state takes in memory
      */
-    record EncodableState(UnaryOperator<Writer> writeTo, long memory) {
+    record EncodableState(UnaryOperator<Writer> encoding, long memory) {
 
         /** Reads the state at each call. */
         static EncodableState of(CoordinationState state) {
@@ -63,13 +63,17 @@ public final class SnapshotCodec {
         }
 
         /** Reads the state now, and so does not depend on its later changes. */
-        static EncodableState copyOf(CoordinationState state) {
-            return new EncodableState(state.writeTo(Writer.draft())::writeTo, state.memory().used());
+        static EncodableState recordingOf(CoordinationState state) {
+            return new EncodableState(state.writeTo(Writer.recording())::replay, state.memory().used());
+        }
+
+        Writer writeTo(Writer out) {
+            return encoding.apply(out);
         }
 
         /** See {@link StateDigest}. */
         long digest() {
-            return writeTo.apply(Writer.counting()).checksum();
+            return writeTo(Writer.counting()).checksum();
         }
     }
 
@@ -105,10 +109,9 @@ public final class SnapshotCodec {
      * cannot grow without one. An int is enough for its size, since no state is larger than {@link StateMeter#MOST}.
      */
     private static byte[] write(EncodableState state, int before, int after) {
-        var out = state.memory() > LARGE
-                ? new Writer(before + state.writeTo().apply(Writer.counting()).size() + after)
-                : new Writer();
-        return state.writeTo().apply(out.skip(before)).skip(after).bytes();
+        boolean isLarge = state.memory() > LARGE;
+        var out = isLarge ? new Writer(before + state.writeTo(Writer.counting()).size() + after) : new Writer();
+        return state.writeTo(out.skip(before)).skip(after).bytes();
     }
 
     /**

@@ -97,7 +97,8 @@ final class SnapshotService {
         this.state = state;
         this.loop = loop;
         this.digested = digested;
-        encoder = new StateEncoder(ports.background(), loop, consensus, state);
+        var delivery = consensus.delivery();
+        encoder = new StateEncoder(ports.background(), loop, state, delivery::pause, delivery::resume);
         room = new LedgerRoom(consensus, settings.limits().ledger().bytes());
         heartbeat = settings.heartbeat().toNanos();
     }
@@ -200,7 +201,7 @@ final class SnapshotService {
         if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
             encoder.inBackground(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
         } else {
-            encoder.snapshot(mark, snapshot -> encoder.inBackground(() -> keep(snapshot), stored));
+            encoder.snapshot(consensus.metadata(), mark, made -> encoder.inBackground(() -> keep(made), stored));
         }
     }
 

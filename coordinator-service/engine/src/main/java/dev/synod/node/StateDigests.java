@@ -31,9 +31,9 @@ final class StateDigests {
         this.self = self;
     }
 
-    /** Notes the digest of this node's own state. */
+    /** Notes the digest of this node's own state. That of an earlier slot may take longer, and come later. */
     void computed(StateDigest digest) {
-        last = Optional.of(digest);
+        last = last.filter(newest -> newest.slot().isAbove(digest.slot())).or(() -> Optional.of(digest));
         note(self, digest);
     }
 

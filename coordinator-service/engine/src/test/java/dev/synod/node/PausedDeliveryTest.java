@@ -164,6 +164,7 @@ class PausedDeliveryTest {
         table.advance(Duration.ofSeconds(1));
 
         assertThat(published).allMatch(CompletableFuture::isDone);
+        assertThat(journal.snapshot()).isEmpty();
         table.releaseBackground();
         table.advance(Duration.ofSeconds(1));
         var stored = SnapshotCodec.decode(journal.snapshot().orElseThrow().bytes());

@@ -193,6 +193,15 @@ class StateDigestsTest {
     }
 
     @Test
+    void theDigestOfTheHighestSlotIsReportedAlthoughAnEarlierOneComesLater() {
+        var digests = new StateDigests(ONE);
+        digests.computed(new StateDigest(new Slot(200), 2));
+        digests.computed(new StateDigest(new Slot(100), 1));
+
+        assertThat(digests.last()).contains(new StateDigest(new Slot(200), 2));
+    }
+
+    @Test
     void withoutAMajorityAllGoOn() {
         var voters = new VoterSet(new TreeSet<>(List.of(ONE, TWO, THREE)));
         var digests = new StateDigests(ONE);

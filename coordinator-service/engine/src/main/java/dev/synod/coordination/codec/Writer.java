@@ -24,10 +24,10 @@ public final class Writer {
     private boolean isCounting;
     private final CRC32C checksum = new CRC32C();
     private int counted;
-    private boolean isDraft;
+    private boolean isRecording;
     private final List<Postponed> postponed = new ArrayList<>();
 
-    /** What a draft has not written yet. It belongs before the byte at {@code offset}. */
+    /** What a recording has not written yet. It belongs before the byte at {@code offset}. */
     private record Postponed(int offset, Consumer<Writer> write) {}
 
     public Writer() {
@@ -48,16 +48,16 @@ public final class Writer {
 
     /**
      * Creates a writer that only notes the values of {@link #each} and {@link #shared}, which takes much less time than
-     * to write them. Its only use is {@link #writeTo}.
+     * to write them. Its only use is {@link #replay}.
      */
-    public static Writer draft() {
+    public static Writer recording() {
         var writer = new Writer();
-        writer.isDraft = true;
+        writer.isRecording = true;
         return writer;
     }
 
-    /** Writes to {@code out} all that this {@link #draft} was given, and returns {@code out}. */
-    public Writer writeTo(Writer out) {
+    /** Writes to {@code out} all that this {@link #recording} was given, and returns {@code out}. */
+    public Writer replay(Writer out) {
         int from = 0;
         for (var next : postponed) {
             next.write().accept(out.copy(bytes, from, next.offset() - from));
@@ -118,6 +118,12 @@ public final class Writer {
     }
 
     private Writer copy(byte[] source, int offset, int count) {
+        if (isCounting && count > bytes.length) { // the buffer need not grow for bytes that it does not keep
+            count();
+            checksum.update(source, offset, count);
+            counted += count;
+            return this;
+        }
         room(count);
         System.arraycopy(source, offset, bytes, length, count);
         length += count;
@@ -150,7 +156,7 @@ public final class Writer {
 
     /** Writes the values, without their number. They must be immutable; the list may change afterwards. */
     public <T> Writer each(List<T> values, BiConsumer<T, Writer> write) {
-        if (isDraft) {
+        if (isRecording) {
             var present = List.copyOf(values);
             return postpone(out -> out.each(present, write));
         }
@@ -168,7 +174,7 @@ public final class Writer {
      * among all shared values. The value must be immutable, and needs {@code equals} and {@code hashCode}.
      */
     public <T> Writer shared(T value, BiConsumer<Writer, T> write) {
-        if (isDraft) {
+        if (isRecording) {
             return postpone(out -> out.shared(value, write)); // its number depends on what is postponed before it
         }
         Integer number = shared.get(value);

@@ -58,15 +58,16 @@ class WrittenStateTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void aDraftDoesNotChangeWithTheState(long seed) {
+    void aRecordingDoesNotChangeWithTheState(long seed) {
         var history = new RandomHistory(seed).steps((int) seed);
         byte[] written = history.coordination().write();
-        var draft = history.coordination().writeTo(Writer.draft());
+        var recording = history.coordination().writeTo(Writer.recording());
 
         assertThat(history.steps(100).coordination().write()).isNotEqualTo(written);
 
-        assertThat(draft.writeTo(new Writer()).bytes()).isEqualTo(written);
-        assertThat(draft.writeTo(Writer.counting()).checksum()).isEqualTo(Writer.checksum(ByteBuffer.wrap(written)));
+        assertThat(recording.replay(new Writer()).bytes()).isEqualTo(written);
+        assertThat(recording.replay(Writer.counting()).checksum())
+                .isEqualTo(Writer.checksum(ByteBuffer.wrap(written)));
     }
 
     /** A walk that never meets a case proves nothing about it. */

@@ -32,7 +32,7 @@ class OverloadEndurance {
     private static final int KEEPERS = 20;
     private static final int TURNS = 8;
     private static final Duration TURN = Duration.ofSeconds(4);
-    private static final Duration BESIDE = Duration.ofSeconds(10);
+    private static final Duration BASELINE_LASTS = Duration.ofSeconds(10);
     private static final byte[] HALF =
             "POST /v1/topics/t/events HTTP/1.1\r\nHost: loc".getBytes(StandardCharsets.US_ASCII);
 
@@ -57,17 +57,17 @@ class OverloadEndurance {
             int president = cluster.president();
             long memoryBefore = memory(cluster);
             var kept = new Keepers(ports);
-            double before = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            double before = EventLoad.run(target, bestClients, 1e9, BASELINE_LASTS).goodput();
             var overload = overload(target, 3 * before, 0, LASTS);
             System.out.printf("%.0f events/s offered: %s%n", 3 * before, overload);
             long memoryBetween = memory(cluster);
-            double between = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            double between = EventLoad.run(target, bestClients, 1e9, BASELINE_LASTS).goodput();
             var crowded = overload(target, 3 * between, MORE_CONNECTIONS, LASTS);
             System.out.printf("%.0f offered, with %d more connections: %s%n", 3 * between, MORE_CONNECTIONS, crowded);
             long memoryAfter = memory(cluster);
             System.out.printf("MiB of the largest node: %d before, %d between, %d after%n",
                     memoryBefore >> 20, memoryBetween >> 20, memoryAfter >> 20);
-            double last = EventLoad.run(target, bestClients, 1e9, BESIDE).goodput();
+            double last = EventLoad.run(target, bestClients, 1e9, BASELINE_LASTS).goodput();
             System.out.printf("events/s at best: %.0f before, %.0f between, %.0f after%n", before, between, last);
             var shares = sharesInTurns(target, bestClients);
             var lost = kept.end();
