@@ -222,8 +222,8 @@ final class RequestLoop {
             if (running.isPresent() || queued.isPresent()) {
                 leave();
             } else if (isOwned) {
+                serveQueues(); // a thread may have freed a place, and those that wait come first
                 work(this::read);
-                serveQueues(); // a thread may have freed a place
             }
         }
 
@@ -259,7 +259,7 @@ final class RequestLoop {
             var request = frame.request();
             if (request.isEmpty()) {
                 leave();
-            } else if (queues.isEmpty() && !mustWait(request.get())) { // those that wait come first
+            } else if (!mustWait(request.get())) {
                 begin(request.get());
             } else if (!joinQueue(request.get())) {
                 refuse();
