@@ -15,19 +15,20 @@ import org.junit.jupiter.api.Timeout;
 class ClassCacheIT {
 
     @Test
-    void hasTheClassesOfKeepAlivesAndSnapshots() throws IOException {
+    void hasTheClassesOfKeepAlivesSnapshotsAndLargeFrames() throws IOException {
         var command = Packaged.command(Packaged.APPLICATION, List.of("-XX:+PrintSharedArchiveAndExit"), List.of());
         var listing = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var lines = listing.inputReader().lines()) {
             var words = lines.flatMap(line -> Stream.of(line.split(" ")))
-                    .filter(word -> word.startsWith("dev.synod."))
+                    .filter(word -> word.startsWith("dev.synod.") || word.startsWith("com.google."))
                     .toList();
 
             assertThat(words)
                     .contains(
                             "dev.synod.service.SessionService$Lookup",
                             "dev.synod.node.SnapshotCodec",
-                            "dev.synod.coordination.event.EventCodec");
+                            "dev.synod.coordination.event.EventCodec",
+                            "com.google.protobuf.DescriptorProtos$FileDescriptorProto");
         } finally {
             listing.destroyForcibly();
         }

@@ -6,6 +6,7 @@ import dev.synod.node.Transport;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.tls.Certificates;
+import dev.synod.server.transport.wire.WireReader;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -86,6 +87,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         inbox.open(to);
         settings.listen().ifPresent(this::listen);
         connections.start();
+        WireReader.loadSchemaInBackground();
     }
 
     private void listen(PeerAddress address) {

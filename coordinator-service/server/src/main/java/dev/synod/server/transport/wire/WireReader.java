@@ -40,6 +40,16 @@ public final class WireReader<M extends MessageLite> {
         this.type = type;
     }
 
+    /**
+     * Builds the schema by which fields are counted, on a thread of its own. Otherwise the first large frame would stop
+     * the transport's thread for that: for a second or more on a busy machine, so that the cluster loses its president.
+     */
+    public static void loadSchemaInBackground() {
+        Thread.ofPlatform().daemon().name("synod-schema").start(() -> {
+            var _ = Wire.getDescriptor();
+        });
+    }
+
     public Optional<M> parse(byte[] frame) {
         try {
             if (frame.length > MOST_FIELDS && fields(frame) > MOST_FIELDS) {
