@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The clients that want a snapshot. A node applies nothing while it makes one. So it rests after each, or clients could
- * keep a president from all other work.
+ * The clients that want a snapshot. A node applies nothing while it reads its state for one. So it rests after each, or
+ * clients could keep a president from all other work.
  */
 final class SnapshotRequests {
 
@@ -30,19 +30,23 @@ final class SnapshotRequests {
         serve();
     }
 
-    /** Makes one snapshot for all that wait, if the rest is over. It also serves those that come while it is made. */
+    /**
+     * Makes one snapshot for all that wait, if the rest is over. Those that come meanwhile get the next one: they may
+     * have seen later decrees.
+     */
     void serve() {
+        waiting.removeIf(CompletableFuture::isDone); // served, or their clients have given up
         if (waiting.isEmpty() || isMaking || clock.nanos() - restEnds < 0) {
             return;
         }
         isMaking = true;
+        var served = List.copyOf(waiting);
         long begun = clock.nanos();
         snapshots.make(snapshot -> {
             long now = clock.nanos();
             restEnds = now + REST * (now - begun);
             isMaking = false;
-            waiting.forEach(made -> made.complete(snapshot));
-            waiting.clear();
+            served.forEach(made -> made.complete(snapshot));
         });
     }
 

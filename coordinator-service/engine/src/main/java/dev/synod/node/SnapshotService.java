@@ -4,10 +4,8 @@ import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -62,16 +60,15 @@ final class SnapshotService {
     private final NodeSettings settings;
     private final NodePorts ports;
     private final ConsensusDriver consensus;
-    private final AppliedState state;
     private final Consumer<Runnable> loop;
     private final Consumer<StateDigest> digested;
+    private final BackgroundWork background;
     private final StateEncoder encoder;
     private final LedgerRoom room;
     private final long heartbeat;
     private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
     private Slot last = Slot.ZERO;
     private boolean busy;
-    private Optional<List<Consumer<Snapshot>>> making = Optional.empty();
     private Optional<Long> failedAt = Optional.empty();
     private Optional<Kept> kept = Optional.empty();
     private Optional<SnapshotDownload> arrival = Optional.empty();
@@ -94,11 +91,11 @@ final class SnapshotService {
         this.settings = settings;
         this.ports = ports;
         this.consensus = consensus;
-        this.state = state;
         this.loop = loop;
         this.digested = digested;
         var delivery = consensus.delivery();
-        encoder = new StateEncoder(ports.background(), loop, state, delivery::pause, delivery::resume);
+        background = new BackgroundWork(ports.background(), loop);
+        encoder = new StateEncoder(background, state, delivery::pause, delivery::resume);
         room = new LedgerRoom(consensus, settings.limits().ledger().bytes());
         heartbeat = settings.heartbeat().toNanos();
     }
@@ -199,9 +196,9 @@ final class SnapshotService {
             busy = kept.isPresent();
         };
         if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
-            encoder.inBackground(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
+            background.run(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
         } else {
-            encoder.snapshot(consensus.metadata(), mark, made -> encoder.inBackground(() -> keep(made), stored));
+            encoder.snapshot(consensus.metadata(), mark, made -> background.run(() -> keep(made), stored));
         }
     }
 
@@ -216,28 +213,13 @@ final class SnapshotService {
 
     private static Snapshot marked(Snapshot stored, Optional<StateDigest> mark) {
         var contents = SnapshotCodec.decode(stored.bytes());
-        return encode(new SnapshotContents(contents.foundation(), contents.state(), mark));
+        var marked = new SnapshotContents(contents.foundation(), contents.state(), mark);
+        return new Snapshot(contents.through(), SnapshotCodec.encode(marked));
     }
 
-    private static Snapshot encode(SnapshotContents contents) {
-        return new Snapshot(contents.through(), SnapshotCodec.encode(contents));
-    }
-
-    /** Makes a snapshot of all delivered decrees and passes it to {@code wanted}. Does not store it. */
+    /** Makes a snapshot of the decrees delivered so far and passes it to {@code wanted}. Does not store it. */
     void make(Consumer<Snapshot> wanted) {
-        if (making.isPresent()) {
-            making.get().add(wanted); // nothing was delivered since it began
-            return;
-        }
-        var all = new ArrayList<>(List.of(wanted));
-        making = Optional.of(all);
-        consensus.delivery().pause(); // until the end, so that those who ask meanwhile can share this snapshot
-        var contents = new SnapshotContents(consensus.metadata(), state.whole(), difference);
-        encoder.inBackground(() -> encode(contents), snapshot -> {
-            making = Optional.empty();
-            all.forEach(one -> one.accept(snapshot));
-            consensus.delivery().resume();
-        });
+        encoder.snapshot(consensus.metadata(), difference, wanted);
     }
 
     boolean willCompact() {
@@ -294,11 +276,7 @@ final class SnapshotService {
         boolean isDue = repairedAt.filter(at -> now - at < HEARTBEATS_TO_REPAIR * heartbeat).isEmpty();
         if (isDue && shipping.isEmpty() && !busy && !loading) {
             repairedAt = Optional.of(now);
-            loading = true;
-            make(snapshot -> { // a new one, so that the voter still has all decrees after it
-                loading = false;
-                ship(voter, snapshot, ports.clock().nanos());
-            });
+            shipNew(voter); // so that the voter still has all decrees after it
         }
     }
 
@@ -356,17 +334,23 @@ final class SnapshotService {
             }
         } else if (!loading && !busy) { // two snapshots in memory would be too many; the peer asks again
             loading = true;
-            encoder.inBackground(() -> ports.journal().snapshot(), loaded -> {
+            background.run(() -> ports.journal().snapshot(), loaded -> {
                 loading = false;
-                loaded.ifPresentOrElse(snapshot -> ship(peer, snapshot, now), () -> shipFirst(peer, now));
+                loaded.ifPresentOrElse(snapshot -> ship(peer, snapshot, now), () -> shipNew(peer));
             });
         }
     }
 
-    /** Makes a snapshot for a new node, because this node has not taken one yet. */
-    private void shipFirst(NodeId peer, long now) {
+    /** Makes a snapshot only for this peer. Delivers nothing meanwhile, or a voter could be past it when it arrives. */
+    private void shipNew(NodeId peer) {
         if (consensus.delivery().last().isAbove(Slot.ZERO)) {
-            make(snapshot -> ship(peer, snapshot, now));
+            loading = true;
+            consensus.delivery().pause();
+            make(snapshot -> {
+                loading = false;
+                ship(peer, snapshot, ports.clock().nanos());
+                consensus.delivery().resume();
+            });
         }
     }
 
@@ -446,7 +430,7 @@ final class SnapshotService {
 
     private void store(Snapshot snapshot) {
         busy = true;
-        encoder.inBackground(() -> {
+        background.run(() -> {
             try {
                 var contents = read(snapshot);
                 int needed = contents.foundation().latest().level();

@@ -4,7 +4,6 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.SnapshotCodec.EncodableState;
 import dev.synod.paxos.SnapshotMetadata;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,16 +21,14 @@ final class StateEncoder {
     /** A recording copies all but the events. If that is more than this part of the limit, none is made. */
     private static final int COPIED_SHARE = 8;
 
-    private final Executor background;
-    private final Consumer<Runnable> loop;
+    private final BackgroundWork background;
     private final AppliedState state;
     private final Runnable pause;
     private final Runnable resume;
 
     /** {@code pause} and {@code resume} are those of {@link DecreeDelivery}. */
-    StateEncoder(Executor background, Consumer<Runnable> loop, AppliedState state, Runnable pause, Runnable resume) {
+    StateEncoder(BackgroundWork background, AppliedState state, Runnable pause, Runnable resume) {
         this.background = background;
-        this.loop = loop;
         this.state = state;
         this.pause = pause;
         this.resume = resume;
@@ -57,8 +54,8 @@ final class StateEncoder {
     <T> void encode(Function<EncodableState, T> encode, Consumer<T> then) {
         pause.run();
         var present = state.whole();
-        inBackground(() -> begin(present, encode), rest -> {
-            inBackground(rest, then);
+        background.run(() -> begin(present, encode), rest -> {
+            background.run(rest, then);
             resume.run();
         });
     }
@@ -72,19 +69,5 @@ final class StateEncoder {
         }
         var recording = EncodableState.recordingOf(state);
         return () -> encode.apply(recording);
-    }
-
-    /** Runs {@code work} in the background, then {@code then} on the loop. An exception ends the node. */
-    <T> void inBackground(Supplier<T> work, Consumer<T> then) {
-        background.execute(() -> {
-            try {
-                var result = work.get();
-                loop.accept(() -> then.accept(result));
-            } catch (RuntimeException | Error failed) {
-                loop.accept(() -> {
-                    throw failed;
-                });
-            }
-        });
     }
 }

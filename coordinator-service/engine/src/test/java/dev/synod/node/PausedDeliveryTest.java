@@ -174,6 +174,42 @@ class PausedDeliveryTest {
     }
 
     @Test
+    void aPresidentAnswersWhileItEncodesABackup() {
+        long before = president.status().appliedThrough().number();
+        table.holdBackground();
+        var backup = president.snapshot();
+        table.advance(Duration.ofMillis(10));
+        table.stepBackground();
+
+        var published = publish(president, session, CausalContext.EMPTY);
+        table.advance(Duration.ofMillis(100));
+
+        assertThat(published).isDone();
+        assertThat(backup).isNotDone();
+        table.releaseBackground();
+        assertThat(lastSlotOf(backup)).isEqualTo(before);
+    }
+
+    @Test
+    void aBackupHasWhatWasAnsweredBeforeItWasAskedFor() {
+        table.holdBackground();
+        var earlier = president.snapshot();
+        table.advance(Duration.ofMillis(10));
+        table.stepBackground();
+        time(publish(president, session, CausalContext.EMPTY));
+
+        var later = president.snapshot();
+        table.advance(Duration.ofMillis(10));
+        table.releaseBackground();
+
+        assertThat(lastSlotOf(later)).isEqualTo(lastSlotOf(earlier) + 1);
+    }
+
+    private long lastSlotOf(CompletableFuture<Snapshot> backup) {
+        return SnapshotCodec.decode(table.wait(backup).bytes()).state().applied().number();
+    }
+
+    @Test
     void aPresidentStaysPresidentAndAnswersLater() {
         table.holdBackground();
         var published = publishPastASnapshot(president);

@@ -31,9 +31,10 @@ class StateEncoderTest {
     private final AppliedState applied = new AppliedState(() -> Slot.ZERO);
     private final CoordinationState state = applied.whole();
     private final ArrayDeque<Runnable> background = new ArrayDeque<>();
+    private final BackgroundWork work = new BackgroundWork(background::add, Runnable::run);
     private final List<String> steps = new ArrayList<>();
     private final StateEncoder encoder =
-            new StateEncoder(background::add, Runnable::run, applied, () -> steps.add("pause"), () -> {
+            new StateEncoder(work, applied, () -> steps.add("pause"), () -> {
                 steps.add("resume");
                 openSession(); // it must not be in the result
             });
