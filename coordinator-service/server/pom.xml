@@ -14,6 +14,8 @@
   <description>The server: journal, transport, REST API and command line around the engine.</description>
 
   <properties>
+    <!-- Many applications stay in the tests' heap. The serial collector would stop all tests for up to 2 s. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseG1GC</argLine>
     <blueprint>${project.build.directory}/blueprint</blueprint>
   </properties>
 
