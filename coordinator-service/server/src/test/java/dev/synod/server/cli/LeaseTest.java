@@ -15,11 +15,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How {@code synod lock} and {@code synod lead} bear an instance that fails at a bad moment. */
 @Timeout(60)
+@Isolated("it measures times, and the garbage of other tests would stop its JVM")
 class LeaseTest {
 
     private static final String HELD = "{\"state\":\"held\",\"fencingToken\":5}";
@@ -94,6 +96,13 @@ class LeaseTest {
 
         assertThat(instance.run("lead", "e", "--", "true").exitCode()).isZero();
         assertThat(instance.run("lock", "ledger", "--", "true").exitCode()).isZero();
+    }
+
+    @Test
+    void aBlankInANameDoesNotBecomeAPlus() {
+        instance.run("lock", "a b", "--", "true");
+
+        assertThat(instance.requests().getFirst()).startsWith("PUT /v1/locks/a%20b/");
     }
 
     /** A proxy may let one request through and not the other. */

@@ -69,7 +69,7 @@ class PrintedAnswersTest {
         assertThat(instance.run("locks", "break", "ledger").exitCode()).isEqualTo(2);
         assertThat(instance.requests()).isEmpty();
         assertThat(instance.run("locks", "break", "ledger", "--reason=it hangs").exitCode()).isZero();
-        assertThat(instance.requests()).containsExactly("DELETE /v1/locks/ledger?reason=it+hangs");
+        assertThat(instance.requests()).containsExactly("DELETE /v1/locks/ledger?reason=it%20hangs");
     }
 
     /** Only a refusal means that nothing has changed. */

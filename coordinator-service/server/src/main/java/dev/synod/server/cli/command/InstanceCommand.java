@@ -50,6 +50,6 @@ public abstract class InstanceCommand implements Callable<Integer> {
 
     /** A name as a part of a path or query. */
     protected static String encoded(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8);
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }
