@@ -35,7 +35,7 @@ final class SnapshotRequests {
      * have seen later decrees.
      */
     void serve() {
-        waiting.removeIf(CompletableFuture::isDone); // served, or their clients have given up
+        waiting.removeIf(CompletableFuture::isDone); // their clients have given up
         if (waiting.isEmpty() || isMaking || clock.nanos() - restEnds < 0) {
             return;
         }
@@ -47,6 +47,7 @@ final class SnapshotRequests {
             restEnds = now + REST * (now - begun);
             isMaking = false;
             served.forEach(made -> made.complete(snapshot));
+            waiting.removeIf(CompletableFuture::isDone);
         });
     }
 

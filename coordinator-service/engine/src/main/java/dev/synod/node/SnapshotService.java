@@ -345,11 +345,9 @@ final class SnapshotService {
     private void shipNew(NodeId peer) {
         if (consensus.delivery().last().isAbove(Slot.ZERO)) {
             loading = true;
-            consensus.delivery().pause();
-            make(snapshot -> {
+            encoder.snapshotInOnePause(consensus.metadata(), difference, snapshot -> {
                 loading = false;
                 ship(peer, snapshot, ports.clock().nanos());
-                consensus.delivery().resume();
             });
         }
     }

@@ -47,7 +47,21 @@ final class StateEncoder {
 
     /** Passes a snapshot of the present state to {@code then}, on the loop. Later decrees may be delivered by then. */
     void snapshot(SnapshotMetadata metadata, Optional<StateDigest> difference, Consumer<Snapshot> then) {
-        encode(present -> new Snapshot(metadata.through(), SnapshotCodec.encode(metadata, difference, present)), then);
+        encode(present -> snapshotOf(present, metadata, difference), then);
+    }
+
+    /** As {@link #snapshot}, but no decree is delivered before {@code then} has run. */
+    void snapshotInOnePause(SnapshotMetadata metadata, Optional<StateDigest> difference, Consumer<Snapshot> then) {
+        pause.run();
+        var present = state.whole();
+        background.run(() -> snapshotOf(EncodableState.of(present), metadata, difference), snapshot -> {
+            then.accept(snapshot);
+            resume.run();
+        });
+    }
+
+    private static Snapshot snapshotOf(EncodableState state, SnapshotMetadata metadata, Optional<StateDigest> mark) {
+        return new Snapshot(metadata.through(), SnapshotCodec.encode(metadata, mark, state));
     }
 
     /** Calls {@code encode} in the background with the present state, and {@code then} on the loop. */

@@ -176,10 +176,7 @@ class PausedDeliveryTest {
     @Test
     void aPresidentAnswersWhileItEncodesABackup() {
         long before = president.status().appliedThrough().number();
-        table.holdBackground();
-        var backup = president.snapshot();
-        table.advance(Duration.ofMillis(10));
-        table.stepBackground();
+        var backup = backupThatIsBeingEncoded();
 
         var published = publish(president, session, CausalContext.EMPTY);
         table.advance(Duration.ofMillis(100));
@@ -192,10 +189,7 @@ class PausedDeliveryTest {
 
     @Test
     void aBackupHasWhatWasAnsweredBeforeItWasAskedFor() {
-        table.holdBackground();
-        var earlier = president.snapshot();
-        table.advance(Duration.ofMillis(10));
-        table.stepBackground();
+        var earlier = backupThatIsBeingEncoded();
         time(publish(president, session, CausalContext.EMPTY));
 
         var later = president.snapshot();
@@ -203,6 +197,14 @@ class PausedDeliveryTest {
         table.releaseBackground();
 
         assertThat(lastSlotOf(later)).isEqualTo(lastSlotOf(earlier) + 1);
+    }
+
+    private CompletableFuture<Snapshot> backupThatIsBeingEncoded() {
+        table.holdBackground();
+        var backup = president.snapshot();
+        table.advance(Duration.ofMillis(10));
+        table.stepBackground();
+        return backup;
     }
 
     private long lastSlotOf(CompletableFuture<Snapshot> backup) {

@@ -114,6 +114,28 @@ class StateDigestsTest {
         assertThat(submit(different)).isInstanceOf(Answer.Done.class);
     }
 
+    /** Otherwise the voter could truncate the decrees after that state before it arrives. */
+    @Test
+    void aPresidentAppliesNothingUntilItSendsTheRightState() {
+        var president = table.president();
+        loseState(table.others(president).getFirst().status().self().number());
+        work(president.status().self().number());
+        var sent = new ArrayList<PeerMessage>();
+        table.lose(message -> !sent.add(message));
+        table.holdBackground(president.status().self());
+        table.advance(Duration.ofSeconds(30));
+        var command = president.submit(new Command.BreakLock(new LockName("ledger")), WITHIN);
+        table.advance(Duration.ofMillis(100));
+        assertThat(command).isNotDone();
+        assertThat(sent).noneMatch(PeerMessage.Part.class::isInstance);
+
+        table.stepBackground();
+        table.advance(Duration.ofMillis(100));
+
+        assertThat(sent).anyMatch(PeerMessage.Part.class::isInstance);
+        assertThat(command).isDone();
+    }
+
     /** Only a comparison shows that a state is wrong, and the next one may be hours away. */
     @Test
     void aNodeThatDiffersStillKnowsItAfterARestart() {
