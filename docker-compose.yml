@@ -7,6 +7,7 @@
 x-voter: &voter
   image: synod/coordinator:${SYNOD_VERSION:-0.1.0}
   restart: on-failure
+  stop_grace_period: 25s # the server takes at most 20 s to hand over, answer and close
   read_only: true
   tmpfs: [/tmp]
   depends_on:

@@ -23,7 +23,7 @@ spec:
       labels: {{- include "synod.selector" (list . "voter") | nindent 8 }}
     spec:
       {{- include "synod.pod" . | nindent 6 }}
-      # preStop takes 3 s. The server takes at most 15 s to hand over, answer and close.
+      # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
       {{- with .Values.voters.priorityClassName }}
       priorityClassName: {{ . }}

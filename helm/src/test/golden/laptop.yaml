@@ -186,7 +186,7 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
-      # preStop takes 3 s. The server takes at most 15 s to hand over, answer and close.
+      # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname

@@ -16,7 +16,7 @@ server:
 spring:
   application.name: synod
   threads.virtual.enabled: true
-  lifecycle.timeout-per-shutdown-phase: 3s # how long a stopping instance waits for requests in flight
+  lifecycle.timeout-per-shutdown-phase: 6s # a stopping instance waits for its requests, which take up to 5 s
   autoconfigure.exclude: # not used; they would slow down the start
     - org.springframework.boot.actuate.autoconfigure.audit.AuditAutoConfiguration
     - org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAutoConfiguration

@@ -7,7 +7,9 @@ import dev.synod.testreport.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -165,6 +167,28 @@ class ThreeNodesIT {
         cluster.start();
         assertThat(last.get("/v1/locks/nothing").json().path("holders").isEmpty()).isTrue();
         assertThat(last.get("/v1/locks/nothing/holds/a1").status()).isEqualTo(404);
+    }
+
+    @Test
+    @Tag("long")
+    void aNodeThatLeavesWithoutAQuorumAnswersItsRequestsFirst() {
+        var last = cluster.followers().getFirst();
+        last.put("/v1/locks/busy/holds/a1", TAKE);
+        var waiting = inThread(() -> last.put("/v1/locks/busy/holds/b1", "{\"ttl\":\"10m\",\"wait\":\"9s\"}"));
+        Await.until("it waits", Duration.ofSeconds(10), () -> last.get("/v1/locks/busy").body().contains("b1"));
+        cluster.nodes().stream().filter(node -> node != last).forEach(InstanceProcess::kill);
+        var asking = inThread(() -> last.put("/v1/locks/free/holds/a1", TAKE));
+        Await.until("it has arrived", Duration.ofSeconds(4), () -> last.meter("synod_requests_pending") > 0);
+
+        last.terminate();
+
+        assertThat(asking.join().problem()).isIn("no-quorum", "unknown-outcome");
+        assertThat(waiting.join().status()).isIn(503, 504);
+        assertThat(last.exitCode(Duration.ofSeconds(10))).isZero();
+    }
+
+    private static CompletableFuture<Reply> inThread(Supplier<Reply> request) {
+        return CompletableFuture.supplyAsync(request, Thread::startVirtualThread);
     }
 
     @Test

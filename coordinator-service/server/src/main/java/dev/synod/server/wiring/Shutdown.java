@@ -16,7 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class Shutdown {
 
     /** Longer than hand-over, draining and closing together, which have their own limits. */
-    private static final Duration BOUND = Duration.ofSeconds(15);
+    private static final Duration BOUND = Duration.ofSeconds(20);
 
     private final AtomicBoolean underWay = new AtomicBoolean();
     private final AtomicReference<ExitStatus> reason = new AtomicReference<>(ExitStatus.WISHED);

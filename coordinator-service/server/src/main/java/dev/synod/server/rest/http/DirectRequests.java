@@ -4,6 +4,7 @@ import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.http.EndpointTable.Endpoint;
 import dev.synod.service.Deferred;
 import dev.synod.service.InvalidRequestException;
+import dev.synod.service.NodeClient;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -33,8 +34,8 @@ public final class DirectRequests {
 
     private static final String ANYTHING = "*/*";
 
-    /** A stopping instance waits so long for the last answers. */
-    private static final long LAST_SECONDS = 3;
+    /** A stopping instance waits so long for the last answers. Without a quorum, they take a request's whole time. */
+    private static final long LAST_SECONDS = NodeClient.REQUEST_TIME.toSeconds() + 1;
 
     private final EndpointTable endpoints;
     private final ApiRequestInterceptor rules;
