@@ -258,6 +258,14 @@ public final class NodeClient {
                 "This instance cannot take the request now. Nothing was changed. Try again, or another one.");
     }
 
+    /** Refuses a request with a large answer, of which this instance serves only {@code atOnce}. */
+    public <T> Result<T> busyWithLargeReads(int atOnce) {
+        return failed(
+                ProblemType.OVERLOADED,
+                "This answer is large, and this instance sends only " + atOnce + " at once. Try again later, or ask"
+                        + " another instance.");
+    }
+
     public <T> Result<T> unknownOutcome() {
         return failed(
                 ProblemType.UNKNOWN_OUTCOME,

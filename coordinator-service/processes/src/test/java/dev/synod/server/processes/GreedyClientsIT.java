@@ -125,7 +125,9 @@ class GreedyClientsIT {
         publish(60);
         var first = beginToRead("/v1/cluster/snapshot");
 
-        assertThat(client.call("GET", "/v1/cluster/snapshot", "").status()).isEqualTo(503);
+        var second = client.call("GET", "/v1/cluster/snapshot", "");
+        assertThat(second.status()).isEqualTo(503);
+        assertThat(second.body()).contains("only 1 at once");
 
         first.getInputStream().skipNBytes(60L * DATA.length());
         beginToRead("/v1/cluster/snapshot");

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
                     + "Whatever the command writes to should refuse a token smaller than one it has seen.",
             "",
             "If the lead is lost, the command gets SIGTERM, and SIGKILL 5 s later. SIGTERM and Ctrl-C end the command "
-                    + "in the same way, and another candidate leads at once."
+                    + "in the same way, and another candidate leads at once. After a loss, a command that needs more "
+                    + "than a second to stop may run beside the next leader."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

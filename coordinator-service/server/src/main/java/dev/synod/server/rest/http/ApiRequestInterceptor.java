@@ -56,14 +56,12 @@ public final class ApiRequestInterceptor implements HandlerInterceptor {
             writer.write(late, HttpServletResponse.SC_OK, response);
             return false;
         }
-        if (handler instanceof HandlerMethod method && !awaitTurn(request, method)) {
-            writer.write(node.overloaded(), HttpServletResponse.SC_OK, response);
-            return false;
-        }
-        return true;
+        return !(handler instanceof HandlerMethod method) || awaitTurn(request, response, method);
     }
 
-    private boolean awaitTurn(HttpServletRequest request, HandlerMethod method) {
+    /** Refuses the request if its turn does not come. */
+    private boolean awaitTurn(HttpServletRequest request, HttpServletResponse response, HandlerMethod method)
+            throws IOException {
         var large = method.getMethodAnnotation(LargeRead.class);
         if (large == null) {
             return true;
@@ -73,6 +71,8 @@ public final class ApiRequestInterceptor implements HandlerInterceptor {
         boolean hasTurn = large.atOnce() == 1 ? room.enterIfFree(client, 1) : room.enter(client, 1);
         if (hasTurn) {
             request.setAttribute(TURN, (Runnable) () -> room.leave(client, 1));
+        } else {
+            writer.write(node.busyWithLargeReads(large.atOnce()), HttpServletResponse.SC_OK, response);
         }
         return hasTurn;
     }
