@@ -2,6 +2,8 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,20 @@ class DoctorCommandTest {
                 .contains("1 problem.");
         assertThat(instance.run("doctor", "--output=json").said())
                 .contains("\"code\":\"lock-held-long\"", "\"remedy\":\"synod why lock ledger\"");
+    }
+
+    @Test
+    void manyProblemsOfOneKindDoNotHideTheOthers() {
+        var jobs = IntStream.range(0, 100)
+                .mapToObj("{\"code\":\"job-abandoned\",\"text\":\"Job %d has no result.\"}"::formatted)
+                .collect(Collectors.joining(","));
+        instance.answers("GET /v1/problems", "{\"problems\":[" + jobs + "]}");
+        freeBytes = 1e8;
+
+        assertThat(instance.run("doctor").said())
+                .contains("Job 9 has", "Not shown: 90 more of job-abandoned", "0.1 GB free", "101 problems.")
+                .doesNotContain("Job 10 has");
+        assertThat(instance.run("doctor", "--output=json").said()).contains("Job 99 has");
     }
 
     @Test

@@ -6,9 +6,9 @@ import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
@@ -34,6 +34,9 @@ public final class DoctorCommand implements Callable<Integer> {
 
     /** Long enough to tell a wrong clock from a slow network. */
     private static final long CLOCK_NANOS = 1_000_000_000;
+
+    /** The page shows at most this many problems of one kind. */
+    private static final int SHOWN = 10;
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -67,8 +70,17 @@ public final class DoctorCommand implements Callable<Integer> {
                 .filter(finding -> finding.severity() != Finding.Severity.OK)
                 .count();
         var summary = problems == 0 ? "All is well." : problems == 1 ? "1 problem." : problems + " problems.";
-        return findings.stream().map(finding -> finding.lines(terminal)).collect(Collectors.joining()) + "\n"
-                + terminal.styled(Terminal.Style.STRONG, summary) + "\n";
+        var page = new StringBuilder();
+        var counts = new TreeMap<String, Integer>();
+        for (var finding : findings) {
+            if (finding.severity() == Finding.Severity.OK || counts.merge(finding.code(), 1, Integer::sum) <= SHOWN) {
+                page.append(finding.lines(terminal));
+            }
+        }
+        counts.values().removeIf(count -> count <= SHOWN);
+        counts.forEach((code, count) ->
+                page.append("\nNot shown: " + (count - SHOWN) + " more of " + code + ". --output json has all."));
+        return page + "\n" + terminal.styled(Terminal.Style.STRONG, summary) + "\n";
     }
 
     private static JsonNode json(List<Finding> findings) {

@@ -59,14 +59,10 @@ final class InstanceCheck {
         long voters = cluster.path("members").valueStream()
                 .filter(member -> member.path("role").asString("").equals("voter"))
                 .count();
-        long spare = (voters - 1) / 2;
         findings.add(Finding.ok(
                 "quorum",
                 self + " hears the president, node " + president.asString() + ". The cluster has " + voters
-                        + (voters == 1 ? " voter" : " voters")
-                        + (spare == 0
-                                ? ", and does not work without " + (voters == 1 ? "it." : "one of them.")
-                                : ", and works on without " + spare + " of them.")));
+                        + (voters == 1 ? " voter." : " voters, and needs " + (voters / 2 + 1) + " of them.")));
         if (voters % 2 == 0) {
             findings.add(Finding.warning(
                     "even-voters",
