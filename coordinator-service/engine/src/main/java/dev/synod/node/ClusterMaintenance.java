@@ -9,9 +9,11 @@ import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Manages the cluster itself, not its clients: members, observers and snapshots. Runs on the loop's thread. */
 final class ClusterMaintenance {
@@ -124,6 +126,7 @@ final class ClusterMaintenance {
         snapshots.heartbeatDue(now, node -> known(node, now));
         snapshotRequests.serve();
         reportSlowDisk(now);
+        reports.expect(consensus.isPresiding() ? otherVoters().filter(host::hears).toList() : List.of(), now);
         if (consensus.isPresiding()) {
             preside(now);
         } else {
@@ -157,10 +160,12 @@ final class ClusterMaintenance {
     private void reportSlowDisk(long now) {
         if (consensus.patience().forDisk(now) > consensus.patience().usual() && consensus.isVoter()) {
             var report = report(Optional.empty(), Optional.empty());
-            consensus.configuration().voters().nodes().stream()
-                    .filter(voter -> !voter.equals(settings.self()))
-                    .forEach(voter -> ports.transport().send(voter, report));
+            otherVoters().forEach(voter -> ports.transport().send(voter, report));
         }
+    }
+
+    private Stream<NodeId> otherVoters() {
+        return consensus.configuration().voters().nodes().stream().filter(voter -> !voter.equals(settings.self()));
     }
 
     private void preside(long now) {
@@ -368,6 +373,11 @@ final class ClusterMaintenance {
     /** The number of nodes that learn from this one without a vote. */
     int readers() {
         return observers.readers();
+    }
+
+    /** See {@link VoterReports#missingFor}. */
+    Duration withoutReport(NodeId member) {
+        return reports.missingFor(member);
     }
 
     /** Why this node answers no requests, and the remedy; empty if it does. */

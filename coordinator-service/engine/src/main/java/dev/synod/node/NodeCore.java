@@ -482,7 +482,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private List<NodeStatus.Peer> peers() {
         return consensus.configuration().members().keySet().stream()
                 .filter(node -> !node.equals(settings.self()))
-                .map(node -> new NodeStatus.Peer(node, detours.silence(node, now), consensus.chosenThrough(node)))
+                .map(node -> new NodeStatus.Peer(node, detours.silence(node, now), consensus.chosenThrough(node),
+                        maintenance.withoutReport(node)))
                 .toList();
     }
 }

@@ -91,6 +91,7 @@ public record NodeStatus(
      * Another member, as this node sees it.
      *
      * @param lastHeard time since the last message from it; empty if there was none
+     * @param withoutReport how long this president has heard the voter without a sign that it votes; usually zero
      */
-    public record Peer(NodeId id, Optional<Duration> lastHeard, Slot chosenThrough) {}
+    public record Peer(NodeId id, Optional<Duration> lastHeard, Slot chosenThrough, Duration withoutReport) {}
 }

@@ -286,7 +286,8 @@ final class VotingRight {
         }
         if (!founding.founder().equals(self)) {
             return Optional.of("it waits for node " + founding.founder() + ", which founds the cluster. If that node"
-                    + " never starts, run synod found --without " + founding.founder());
+                    + " runs, its log says why it waits. If it never starts, run synod found --without "
+                    + founding.founder());
         }
         if (!founding.restoredOtherwise().isEmpty()) {
             return Optional.of("nodes " + founding.restoredOtherwise() + " hold another restored state than node "

@@ -120,6 +120,35 @@ class ProblemsTest {
         assertThat(codes(people.problems(president, ReadAccess.ALL)).getFirst()).isEqualTo("no-president");
     }
 
+    /** It follows the president like any other, but the cluster would stop if one more voter failed. */
+    @Test
+    void thePresidentKnowsThatAVoterWithANewDiskDoesNotVote() {
+        var emptied = people.table().others(people.table().president()).getFirst().status().self();
+        people.table().loseDisk(emptied);
+        people.table().start(emptied);
+        people.advance(Duration.ofSeconds(15));
+
+        assertThat(problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.code()).isEqualTo("node-does-not-vote");
+            assertThat(problem.about()).contains(new Subject(Subject.Kind.node, emptied.toString()));
+        });
+    }
+
+    @Test
+    void aVoterThatWasDownIsNotSaidToRunWithoutVoting() {
+        var down = people.table().others(people.table().president()).getFirst().status().self();
+        people.table().kill(down);
+        people.advance(Duration.ofSeconds(15));
+
+        people.table().start(down);
+
+        for (int step = 0; step < 20; step++) {
+            people.advance(Duration.ofMillis(50));
+            assertThat(codes(problems())).doesNotContain("node-does-not-vote");
+        }
+        assertThat(problems()).isEmpty();
+    }
+
     @Test
     void anUpgradeHasNotComeToItsEnd() {
         people.upgrade(new NodeRelease("2.0", FeatureLevel.NEWEST + 1));
@@ -138,5 +167,7 @@ class ProblemsTest {
         people.advance(Duration.ofSeconds(1));
 
         assertThat(codes(people.problems(follower, ReadAccess.ALL))).containsExactly("disk-full");
+        people.advance(Duration.ofSeconds(15));
+        assertThat(codes(problems())).containsExactly("node-does-not-vote");
     }
 }

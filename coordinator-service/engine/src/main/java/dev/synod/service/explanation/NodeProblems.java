@@ -34,10 +34,13 @@ public final class NodeProblems {
     private static final long FAR_BEHIND = 2_048;
 
     private static final String START = "If it is down, read why in the last lines of its log, and start it with the"
-            + " same data. If it runs, check the network between the nodes.";
+            + " same data. If it runs, read its log too, and check the network between the nodes.";
 
     private static final String CATCH_UP =
             "Wait until it has caught up. If it does not, check its network and its disk.";
+
+    private static final String ASK_IT =
+            "Its disk may be new or full. Read its log, or run synod doctor --url with that node's address.";
 
     private final NodeStatus node;
     private final List<Item> found = new ArrayList<>();
@@ -69,7 +72,7 @@ public final class NodeProblems {
                     "Node " + node.self() + " hears no president. If no node does, locks, elections and publishing do"
                             + " not work.",
                     Optional.of("Start the voters that are down. Check whether a network policy or a certificate blocks"
-                            + " port 7172 between them. Do not remove members to get a majority."),
+                            + " the peer port (usually 7172). Do not remove members to get a majority."),
                     Optional.empty()));
         } else if (!node.ready()) {
             add(
@@ -145,6 +148,8 @@ public final class NodeProblems {
             boolean isUnheard = presides && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
             if (isUnconnected || isUnheard) {
                 add(peer, "node-silent", " does not answer node " + node.self() + ".", START);
+            } else if (peer.withoutReport().compareTo(SILENCE) > 0) {
+                add(peer, "node-does-not-vote", " runs, but does not vote.", ASK_IT);
             } else if (presides && peer.chosenThrough().plus(FAR_BEHIND).isBelow(node.chosenThrough())) {
                 add(
                         peer,

@@ -136,7 +136,8 @@ class StandingTest {
             var meters = new StatusMetrics(now::get);
             meters.bindTo(registry);
 
-            now.set(peers(FOLLOWING, List.of(new NodeStatus.Peer(new NodeId(9), Optional.empty(), Slot.ZERO))));
+            var joined = new NodeStatus.Peer(new NodeId(9), Optional.empty(), Slot.ZERO, Duration.ZERO);
+            now.set(peers(FOLLOWING, List.of(joined)));
             meters.look();
 
             assertThat(registry.get("synod.peer.silence").tag("peer", "9").gauge().value()).isNaN();
@@ -272,8 +273,8 @@ class StandingTest {
 
     private static NodeStatus standing(NodeStatus.Role role, Optional<NodeId> president, boolean ready) {
         var peers = List.of(
-                new NodeStatus.Peer(new NodeId(1), Optional.of(Duration.ofMillis(25)), new Slot(41)),
-                new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO));
+                new NodeStatus.Peer(new NodeId(1), Optional.of(Duration.ofMillis(25)), new Slot(41), Duration.ZERO),
+                new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO));
         return new NodeStatus(
                 SELF,
                 role,

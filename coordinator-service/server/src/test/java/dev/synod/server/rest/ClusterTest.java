@@ -89,10 +89,10 @@ class ClusterTest {
         coordinator.stands(standing(
                 Role.PRESIDING,
                 Optional.of(1),
-                new Peer(new NodeId(2), JUST_NOW, CHOSEN),
-                new Peer(new NodeId(3), JUST_NOW, new Slot(5)),
-                new Peer(new NodeId(4), LONG_AGO, CHOSEN),
-                new Peer(new NodeId(5), Optional.empty(), Slot.ZERO)));
+                new Peer(new NodeId(2), JUST_NOW, CHOSEN, Duration.ZERO),
+                new Peer(new NodeId(3), JUST_NOW, new Slot(5), Duration.ZERO),
+                new Peer(new NodeId(4), LONG_AGO, CHOSEN, Duration.ZERO),
+                new Peer(new NodeId(5), Optional.empty(), Slot.ZERO, Duration.ZERO)));
 
         assertThat(states()).containsExactly("presiding", "following", "catching-up", "unreachable", "unreachable");
         var gone = http.get("/v1/cluster").json().path("members").get(4);
@@ -105,8 +105,8 @@ class ClusterTest {
         coordinator.stands(standing(
                 Role.FOLLOWING,
                 Optional.of(2),
-                new Peer(new NodeId(2), JUST_NOW, CHOSEN),
-                new Peer(new NodeId(3), Optional.empty(), Slot.ZERO)));
+                new Peer(new NodeId(2), JUST_NOW, CHOSEN, Duration.ZERO),
+                new Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO)));
 
         assertThat(states()).containsExactly("following", "presiding", "following");
     }
@@ -116,8 +116,8 @@ class ClusterTest {
         coordinator.stands(standing(
                 Role.PROBING,
                 Optional.empty(),
-                new Peer(new NodeId(2), LONG_AGO, CHOSEN),
-                new Peer(new NodeId(3), Optional.empty(), Slot.ZERO)));
+                new Peer(new NodeId(2), LONG_AGO, CHOSEN, Duration.ZERO),
+                new Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO)));
 
         assertThat(states()).containsExactly("following", "unreachable", "unreachable");
         assertThat(http.get("/v1/cluster").json().path("president").isNull()).isTrue();

@@ -46,8 +46,8 @@ class ClusterMapperTest {
                 new NodeStatus.Storage(
                         new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, new StateMeter.Memory(10, 100)),
                 List.of(
-                        new NodeStatus.Peer(PRESIDENT, Optional.of(Duration.ofMillis(25)), Slot.ZERO),
-                        new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO)),
+                        new NodeStatus.Peer(PRESIDENT, Optional.of(Duration.ofMillis(25)), Slot.ZERO, Duration.ZERO),
+                        new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO)),
                 0,
                 3,
                 4,
