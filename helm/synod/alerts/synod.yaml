@@ -12,7 +12,7 @@ groups:
           summary: The cluster has no president; locks, elections and publishing do not work.
           description: >-
             No majority of the voters can reach each other. Start the voters that are down. Check whether a network
-            policy or a certificate blocks port 7172 between them. Do not remove members to get a majority.
+            policy or a certificate blocks the peer port (usually 7172). Do not remove members to get a majority.
       - alert: SynodInstanceDown
         expr: up{job=~".*synod.*"} == 0
         for: 1m
@@ -70,7 +70,7 @@ groups:
           summary: The replicated state takes {{ $value | humanizePercentage }} of its limit.
           description: >-
             At the limit, requests that add something get 429. Check which applications keep so many sessions, locks,
-            queues or cursors. To raise the limit, give every voter more heap.
+            queues or cursors. If the limit is below 64 MiB, give every voter 256 MB of heap.
       - alert: SynodSnapshotOld
         expr: synod_snapshot_age_slots > 250000
         for: 10m

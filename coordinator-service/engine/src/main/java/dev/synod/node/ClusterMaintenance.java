@@ -126,10 +126,11 @@ final class ClusterMaintenance {
         snapshots.heartbeatDue(now, node -> known(node, now));
         snapshotRequests.serve();
         reportSlowDisk(now);
-        reports.expect(consensus.isPresiding() ? otherVoters().filter(host::hears).toList() : List.of(), now);
         if (consensus.isPresiding()) {
+            reports.expect(otherVoters().filter(host::hears).toList(), now);
             preside(now);
         } else {
+            reports.expect(List.of(), now);
             report();
             if (adminRequests.isEmpty()) {
                 askToReplace();

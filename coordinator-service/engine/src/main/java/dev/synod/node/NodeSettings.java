@@ -97,7 +97,7 @@ public record NodeSettings(
          * A heap must be so many times as large as the replicated state: a node that gets a snapshot holds two states,
          * and it needs memory for everything else.
          */
-        static final long HEAP_FOR_STATE = 4;
+        public static final long HEAP_FOR_STATE = 4;
 
         public Limits {
             if (capacity < StateMeter.LEAST || capacity > StateMeter.MOST) {

@@ -93,5 +93,13 @@ public record NodeStatus(
      * @param lastHeard time since the last message from it; empty if there was none
      * @param withoutReport how long this president has heard the voter without a sign that it votes; usually zero
      */
-    public record Peer(NodeId id, Optional<Duration> lastHeard, Slot chosenThrough, Duration withoutReport) {}
+    public record Peer(NodeId id, Optional<Duration> lastHeard, Slot chosenThrough, Duration withoutReport) {
+
+        private static final Duration LONGEST_WITHOUT_REPORT = Duration.ofSeconds(10);
+
+        /** Whether this president knows that the voter runs but does not vote. */
+        public boolean failsToVote() {
+            return withoutReport.compareTo(LONGEST_WITHOUT_REPORT) > 0;
+        }
+    }
 }

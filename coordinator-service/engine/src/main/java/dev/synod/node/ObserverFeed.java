@@ -71,8 +71,10 @@ final class ObserverFeed {
         heartbeat = settings.heartbeat().toNanos();
     }
 
+    /** How many observers learn here. A voter that learns in the same way, for lack of its disk, is none. */
     int readers() {
-        return readers.size();
+        var configuration = consensus.configuration();
+        return (int) readers.keySet().stream().filter(node -> !configuration.isVoter(node)).count();
     }
 
     /** Whether the node is a reader whose data does not survive a restart. It can never vote. */

@@ -135,6 +135,16 @@ class ProblemsTest {
     }
 
     @Test
+    void aVoterWithANewDiskIsNotCountedAsAnObserver() {
+        var emptied = people.table().others(people.table().president()).getFirst().status().self();
+        people.table().loseDisk(emptied);
+        people.table().start(emptied);
+        people.advance(Duration.ofSeconds(15));
+
+        assertThat(people.table().all()).allSatisfy(node -> assertThat(node.status().readers()).isZero());
+    }
+
+    @Test
     void aVoterThatWasDownIsNotSaidToRunWithoutVoting() {
         var down = people.table().others(people.table().president()).getFirst().status().self();
         people.table().kill(down);

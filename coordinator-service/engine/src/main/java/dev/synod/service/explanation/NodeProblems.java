@@ -3,7 +3,9 @@ package dev.synod.service.explanation;
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
 import dev.synod.api.Subject;
+import dev.synod.coordination.StateMeter;
 import dev.synod.node.NodeRelease;
+import dev.synod.node.NodeSettings;
 import dev.synod.node.NodeStatus;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
@@ -35,6 +37,8 @@ public final class NodeProblems {
 
     private static final String START = "If it is down, read why in the last lines of its log, and start it with the"
             + " same data. If it runs, read its log too, and check the network between the nodes.";
+
+    private static final String UNCONNECTED = ": it is down, cut off, or does not vote.";
 
     private static final String CATCH_UP =
             "Wait until it has caught up. If it does not, check its network and its disk.";
@@ -132,10 +136,19 @@ public final class NodeProblems {
                     Severity.warning,
                     "The replicated state takes " + percent + " % of its limit of " + (memory.limit() >> 20)
                             + " MB. At the limit, requests that add something get 429.",
-                    Optional.of("Check which applications keep so many sessions, locks or events. To raise the limit,"
-                            + " give every voter more heap."),
+                    Optional.of(remedy(memory)),
                     Optional.empty()));
         }
+    }
+
+    /** Says what to do if the replicated state is nearly full. */
+    public static String remedy(StateMeter.Memory memory) {
+        long most = StateMeter.STANDARD >> 20;
+        return "Check which applications keep so many sessions, locks or events. "
+                + (memory.limit() < StateMeter.STANDARD
+                        ? "To raise the limit to " + most + " MB, give every voter "
+                                + NodeSettings.Limits.HEAP_FOR_STATE * most + " MB of heap."
+                        : "More heap does not raise the limit. If they need more, divide them among clusters.");
     }
 
     /** @param connected this node, and those that have a connection to it. Every voter connects to every other */
@@ -146,9 +159,11 @@ public final class NodeProblems {
             boolean isVoter = node.membership().configuration().isVoter(peer.id());
             boolean isUnconnected = knowsConnections && isVoter && !connected.containsKey(peer.id());
             boolean isUnheard = presides && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
-            if (isUnconnected || isUnheard) {
+            if (isUnconnected && !presides) {
+                add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START);
+            } else if (isUnconnected || isUnheard) {
                 add(peer, "node-silent", " does not answer node " + node.self() + ".", START);
-            } else if (peer.withoutReport().compareTo(SILENCE) > 0) {
+            } else if (peer.failsToVote()) {
                 add(peer, "node-does-not-vote", " runs, but does not vote.", ASK_IT);
             } else if (presides && peer.chosenThrough().plus(FAR_BEHIND).isBelow(node.chosenThrough())) {
                 add(

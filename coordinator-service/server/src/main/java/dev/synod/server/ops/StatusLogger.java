@@ -2,6 +2,7 @@ package dev.synod.server.ops;
 
 import dev.synod.node.NodeStatus;
 import dev.synod.paxos.NodeId;
+import dev.synod.service.explanation.NodeProblems;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -105,10 +106,11 @@ public final class StatusLogger {
             nearlyFull = true;
             LOG.warn(
                     "node={} the replicated state takes {} of {} MB. At the limit, requests that add something get 429."
-                            + " Check which clients keep so much, or give each voter more heap",
+                            + " {}",
                     status.self(),
                     memory.used() >> 20,
-                    memory.limit() >> 20);
+                    memory.limit() >> 20,
+                    NodeProblems.remedy(memory));
         } else if (percent < PERCENT_TO_REST) {
             nearlyFull = false;
         }

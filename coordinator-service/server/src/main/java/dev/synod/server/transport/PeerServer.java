@@ -157,12 +157,18 @@ final class PeerServer {
             stream.answerBy(new MessageSender(transport, from));
             answers.add(stream);
         }
-        var newer = FrameStream.refusal(
-                "node " + from + " opened a newer stream to node " + transport.settings().self()
-                        + ". If this happens repeatedly, two processes have the same synod.node.id");
         Optional.ofNullable(streams.put(from, stream))
-                .ifPresent(older -> transport.after(TransportContext.SILENCE, () -> older.end(newer)));
+                .ifPresent(older -> transport.after(TransportContext.SILENCE, () -> endIfReplaced(from, older)));
         stream.welcome();
+    }
+
+    /** If the newer stream has ended meanwhile, the older one serves again. */
+    private void endIfReplaced(NodeId from, IncomingStream older) {
+        if (older.isOpen() && streams.putIfAbsent(from, older) != null) {
+            older.end(FrameStream.refusal("node " + from + " opened a newer stream to node "
+                    + transport.settings().self()
+                    + ". If this happens repeatedly, two processes have the same synod.node.id"));
+        }
     }
 
     SortedMap<NodeId, NodeRelease> releases() {

@@ -207,6 +207,18 @@ class StandingTest {
             assertThat(output.toString()).containsOnlyOnce("the replicated state takes 71 of 100 MB");
         }
 
+        @Test
+        void advisesMoreHeapOnlyIfThatRaisesTheLimit(CapturedOutput output) {
+            now = filled(new StateMeter.Memory(60L << 20, StateMeter.STANDARD));
+            log.look();
+            assertThat(output.toString()).contains("More heap does not raise the limit").doesNotContain("256 MB");
+
+            show(0);
+            now = filled(new StateMeter.Memory(15L << 20, 16L << 20));
+            log.look();
+            assertThat(output.toString()).contains("To raise the limit to 64 MB, give every voter 256 MB of heap");
+        }
+
         private void show(int... percents) {
             for (int percent : percents) {
                 now = filled(percent);
@@ -233,7 +245,10 @@ class StandingTest {
 
     /** The state takes so many percent of its limit. */
     private static NodeStatus filled(int percent) {
-        var memory = new StateMeter.Memory(percent * (1L << 20), 100L << 20);
+        return filled(new StateMeter.Memory(percent * (1L << 20), 100L << 20));
+    }
+
+    private static NodeStatus filled(StateMeter.Memory memory) {
         var keeping = new NodeStatus.Storage(new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, memory);
         return with(FOLLOWING, FOLLOWING.membership(), keeping, FOLLOWING.peers());
     }

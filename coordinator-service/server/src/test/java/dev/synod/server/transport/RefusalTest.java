@@ -283,6 +283,25 @@ final class RefusalTest {
         }
     }
 
+    /** A node that was frozen finds many connections of a peer. It may read one that the peer gave up last. */
+    @Test
+    void aStreamIsNotEndedForANewerOneThatHasEnded() throws Exception {
+        var transport = network.join(ONE, heard);
+        try (RawSender living = new RawSender(network.at(ONE))) {
+            living.send(RawSender.greeting(1, "test", 2, 1));
+            living.welcome.get(10, TimeUnit.SECONDS);
+            try (RawSender givenUp = new RawSender(network.at(ONE))) {
+                givenUp.send(RawSender.greeting(1, "test", 2, 1));
+                givenUp.welcome.get(10, TimeUnit.SECONDS);
+            }
+            network.await("the end of the newer stream", () -> !heard.losses().isEmpty());
+
+            network.await("a decision", () -> living.end.isDone() || transport.releases().containsKey(TWO));
+
+            assertThat(living.end).isNotDone();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"7, 8, false", "7, 7, true", "0, 7, true", "7, 0, true", "0, 0, true"})
     void nodesThatBeganWithOtherMembersDoNotTalk(long ours, long theirs, boolean welcome) throws Exception {

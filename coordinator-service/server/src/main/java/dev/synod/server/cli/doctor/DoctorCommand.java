@@ -73,7 +73,8 @@ public final class DoctorCommand implements Callable<Integer> {
         var page = new StringBuilder();
         var counts = new TreeMap<String, Integer>();
         for (var finding : findings) {
-            if (finding.severity() == Finding.Severity.OK || counts.merge(finding.code(), 1, Integer::sum) <= SHOWN) {
+            int number = finding.severity() == Finding.Severity.OK ? 0 : counts.merge(finding.code(), 1, Integer::sum);
+            if (number <= SHOWN) {
                 page.append(finding.lines(terminal));
             }
         }

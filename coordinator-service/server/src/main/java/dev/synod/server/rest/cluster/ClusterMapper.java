@@ -154,7 +154,7 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
             return joins ? CATCHING_UP : FOLLOWING;
         }
         boolean isBehind = peer.chosenThrough().plus(FAR_BEHIND).isBelow(standing.chosenThrough());
-        return !isHeard ? UNREACHABLE : isBehind || joins ? CATCHING_UP : FOLLOWING;
+        return !isHeard ? UNREACHABLE : isBehind || joins || peer.failsToVote() ? CATCHING_UP : FOLLOWING;
     }
 
     /** The node's address. The settings have precedence over the ledger, as for the node itself. */

@@ -19,23 +19,42 @@ import org.junit.jupiter.api.Test;
 class ClusterMapperTest {
 
     private static final NodeId PRESIDENT = new NodeId(1);
+    private static final Optional<Duration> JUST_NOW = Optional.of(Duration.ofMillis(25));
     private static final Configuration FOUNDERS = Configuration.founding(Founders.addresses(3));
 
     /** A follower counts no votes, so it knows the president's progress only from its heartbeats. */
     @Test
     void aFollowerShowsWhatItsPresidentHasAnnounced() {
-        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
-
-        var members = new ClusterMapper(facts, follower()).cluster().members();
+        var members = members(
+                new NodeId(2),
+                NodeStatus.Role.FOLLOWING,
+                new NodeStatus.Peer(PRESIDENT, JUST_NOW, Slot.ZERO, Duration.ZERO),
+                new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO));
 
         assertThat(members).extracting(Cluster.Member::state).containsExactly("presiding", "following", "following");
         assertThat(members).extracting(Cluster.Member::chosenThrough).containsExactly(42L, 41L, 0L);
     }
 
-    private static NodeStatus follower() {
+    @Test
+    void aPresidentDoesNotShowAVoterAsFollowingThatDoesNotVote() {
+        var members = members(
+                PRESIDENT,
+                NodeStatus.Role.PRESIDING,
+                new NodeStatus.Peer(new NodeId(2), JUST_NOW, new Slot(41), Duration.ofSeconds(1)),
+                new NodeStatus.Peer(new NodeId(3), JUST_NOW, new Slot(41), Duration.ofSeconds(11)));
+
+        assertThat(members).extracting(Cluster.Member::state).containsExactly("presiding", "following", "catching-up");
+    }
+
+    private static List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
+        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
+        return new ClusterMapper(facts, status(self, role, List.of(peers))).cluster().members();
+    }
+
+    private static NodeStatus status(NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers) {
         return new NodeStatus(
-                new NodeId(2),
-                NodeStatus.Role.FOLLOWING,
+                self,
+                role,
                 Optional.of(PRESIDENT),
                 new Ballot(7, PRESIDENT),
                 new Slot(41),
@@ -45,9 +64,7 @@ class ClusterMapperTest {
                 new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
                         new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, new StateMeter.Memory(10, 100)),
-                List.of(
-                        new NodeStatus.Peer(PRESIDENT, Optional.of(Duration.ofMillis(25)), Slot.ZERO, Duration.ZERO),
-                        new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO)),
+                peers,
                 0,
                 3,
                 4,
