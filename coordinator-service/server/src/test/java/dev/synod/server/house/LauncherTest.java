@@ -223,9 +223,7 @@ class LauncherTest {
     }
 
     private static List<String> optionsForProfiles(Path script) throws IOException {
-        return Files.readAllLines(script).stream()
-                .filter(line -> line.contains("profiled=") || line.startsWith("for package "))
-                .toList();
+        return Files.readAllLines(script).stream().filter(line -> line.contains("profiled=")).toList();
     }
 
     @Test
