@@ -70,7 +70,7 @@ groups:
           summary: The replicated state takes {{ $value | humanizePercentage }} of its limit.
           description: >-
             At the limit, requests that add something get 429. Check which applications keep so many sessions, locks,
-            queues or cursors. If the limit is below 64 MiB, give every voter 256 MB of heap.
+            queues or cursors. If the limit is below 64 MiB, give every voter at least 256 MB of heap.
       - alert: SynodSnapshotOld
         expr: synod_snapshot_age_slots > 250000
         for: 10m

@@ -146,7 +146,7 @@ public final class NodeProblems {
         long most = StateMeter.STANDARD >> 20;
         return "Check which applications keep so many sessions, locks or events. "
                 + (memory.limit() < StateMeter.STANDARD
-                        ? "To raise the limit to " + most + " MB, give every voter "
+                        ? "To raise the limit to " + most + " MB, give every voter at least "
                                 + NodeSettings.Limits.HEAP_FOR_STATE * most + " MB of heap."
                         : "More heap does not raise the limit. If they need more, divide them among clusters.");
     }

@@ -216,7 +216,8 @@ class StandingTest {
             show(0);
             now = filled(new StateMeter.Memory(15L << 20, 16L << 20));
             log.look();
-            assertThat(output.toString()).contains("To raise the limit to 64 MB, give every voter 256 MB of heap");
+            assertThat(output.toString())
+                    .contains("To raise the limit to 64 MB, give every voter at least 256 MB of heap");
         }
 
         private void show(int... percents) {

@@ -39,12 +39,12 @@ public record Terminal(Optional<Integer> width, Palette palette) {
             this.code = code;
         }
 
-        /** The style of a state that the API names; empty for an ordinary one. */
+        /** The style of a state in a table; empty for an ordinary one. */
         static Optional<Style> of(String state) {
             return switch (state) {
                 case "presiding", "held", "leader", "succeeded", "ok" -> Optional.of(GOOD);
                 case "catching-up", "waiting", "warning", "paused", "skipped" -> Optional.of(WARNING);
-                case "unreachable", "failed", "abandoned", "error" -> Optional.of(BAD);
+                case "unreachable", "not connected", "failed", "abandoned", "error" -> Optional.of(BAD);
                 default -> Optional.empty();
             };
         }
