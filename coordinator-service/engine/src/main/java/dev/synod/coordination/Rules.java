@@ -9,5 +9,8 @@ public enum Rules {
     FIRST,
 
     /** It removes them from as many topics as the new events need. */
-    ROOM_FROM_ALL_TOPICS
+    ROOM_FROM_ALL_TOPICS,
+
+    /** New events are also accepted if the decree has removed as much as they add, and more is left to remove. */
+    ROOM_FOR_ITSELF
 }

@@ -50,8 +50,14 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
 
     /** Applies the command as every release does that has its level. */
     ApplyResult applyTo(CoordinationState state, Position position) {
-        var rules = level < FeatureLevel.ROOM_FROM_ALL_TOPICS ? Rules.FIRST : Rules.ROOM_FROM_ALL_TOPICS;
-        return state.apply(position, at, command, rules);
+        return state.apply(position, at, command, rules());
+    }
+
+    Rules rules() {
+        if (level >= FeatureLevel.ROOM_FOR_ITSELF) {
+            return Rules.ROOM_FOR_ITSELF;
+        }
+        return level >= FeatureLevel.ROOM_FROM_ALL_TOPICS ? Rules.ROOM_FROM_ALL_TOPICS : Rules.FIRST;
     }
 
     Decree.Payload encode() {

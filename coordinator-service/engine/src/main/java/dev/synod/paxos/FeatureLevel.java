@@ -19,8 +19,11 @@ public final class FeatureLevel {
     /** From this level on, a president postpones single renewals, and answers the others that came with them. */
     public static final int POSTPONED_RENEWALS = 3;
 
+    /** From this level on, a publish that has freed as much memory as it needs is not refused for lack of memory. */
+    public static final int ROOM_FOR_ITSELF = 4;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     private FeatureLevel() {}
 }

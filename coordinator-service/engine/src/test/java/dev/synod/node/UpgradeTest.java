@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
@@ -187,6 +188,16 @@ class UpgradeTest {
         table.all().forEach(node -> node.levelNeeded(99));
         table.advance(Duration.ofSeconds(12));
         assertThat(submit(1)).isInstanceOf(Answer.Done.class);
+    }
+
+    /** Journals and nodes of earlier releases depend on this. */
+    @Test
+    void eachLevelKeepsItsRules() {
+        var id = new RequestId(new NodeId(2), 7, 1);
+
+        assertThat(List.of(1, 2, 3, 4))
+                .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
+                .containsExactly(Rules.FIRST, Rules.FIRST, Rules.ROOM_FROM_ALL_TOPICS, Rules.ROOM_FOR_ITSELF);
     }
 
     @Test

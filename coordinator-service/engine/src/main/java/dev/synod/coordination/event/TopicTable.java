@@ -270,11 +270,13 @@ public final class TopicTable {
 
     /**
      * Returns the refusal if there is no memory for new events. If the memory is used up, the oldest events of all
-     * topics make room, or else the topic's own: the window is no right to memory.
+     * topics make room, or else the topic's own: the window is no right to memory. After other things have
+     * grown, one decree may not trim all that is too much. It then accepts events that take no more than it freed.
      *
      * @param components how many processes the publisher knows
      */
     public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
+        long before = meter.memory().used();
         long bytes = EventSize.of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (meter.isFullForEvents(bytes)) {
@@ -292,7 +294,8 @@ public final class TopicTable {
                 }
             }
         }
-        return meter.refusalOfEvents(bytes);
+        boolean hasFreedEnough = rules == Rules.ROOM_FOR_ITSELF && before - meter.memory().used() >= bytes;
+        return hasFreedEnough ? Optional.empty() : meter.refusalOfEvents(bytes);
     }
 
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */

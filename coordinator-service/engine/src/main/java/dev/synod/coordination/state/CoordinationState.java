@@ -86,7 +86,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.ROOM_FROM_ALL_TOPICS);
+        return apply(position, at, command, Rules.ROOM_FOR_ITSELF);
     }
 
     /**

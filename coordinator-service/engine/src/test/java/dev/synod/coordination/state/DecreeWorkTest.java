@@ -231,6 +231,30 @@ class DecreeWorkTest {
         state.check();
     }
 
+    /** One decree cannot trim all that is too much. It was refused although it had freed far more than it needed. */
+    @Test
+    void anEventFindsRoomAfterOtherThingsHaveGrown() {
+        SessionId session = open("p");
+        var small = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), List.of());
+        say(new Command.SetMemoryLimit(10 << 20));
+        for (int i = 0; i < 20_000; i++) {
+            say(new Command.Publish(session, new TopicName("t" + i % 10), List.of(small), Optional.empty()));
+        }
+        for (int i = 0; i < 2_000; i++) {
+            open("p" + i);
+        }
+        var publish = new Command.Publish(session, new TopicName("t0"), List.of(small), Optional.empty());
+
+        assertThat(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.ROOM_FROM_ALL_TOPICS).outcome())
+                .as("as nodes of the release before apply it")
+                .isInstanceOf(Outcome.QuotaReached.class);
+        for (int i = 0; i < 20; i++) {
+            assertThat(say(publish)).isInstanceOf(Outcome.Published.class);
+        }
+        assertThat(state.memory().used()).as("back at the half for events").isLessThanOrEqualTo(5 << 20);
+        state.check();
+    }
+
     @Test
     void theEventsOfOneCommandNameALimitedNumberOfCauses() {
         var causes = Collections.nCopies(EventDraft.MOST_CAUSES, new EventId("synod", 1));
