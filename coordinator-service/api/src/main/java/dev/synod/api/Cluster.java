@@ -41,7 +41,8 @@ public record Cluster(
      * A member, as the answering node sees it. Only the president hears from every member. A follower reports all other
      * followers as {@code following}.
      *
-     * @param state {@code presiding}, {@code following}, {@code catching-up} or {@code unreachable}
+     * @param state {@code presiding}, {@code following}, {@code catching-up} or {@code unreachable}. A member that runs
+     *     but does not vote is also {@code catching-up}; {@code GET /v1/problems} on it gives the reason
      * @param chosenThrough as the answering node last heard it; 0 if it never did, as is usual between followers
      * @param appliedThrough null if the answering node does not know it
      * @param release the version that it runs; null if the answering node does not know it

@@ -97,7 +97,8 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
 
     private Cluster.Member self() {
         boolean presides = standing.president().filter(standing.self()::equals).isPresent();
-        boolean follows = standing.ready() || standing.president().isEmpty();
+        boolean isFit = standing.ready() && standing.membership().obstacle().isEmpty();
+        boolean follows = isFit || standing.president().isEmpty();
         return new Cluster.Member(
                 standing.self().number(),
                 address(standing.self()),

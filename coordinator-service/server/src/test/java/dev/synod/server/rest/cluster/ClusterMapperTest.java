@@ -46,12 +46,24 @@ class ClusterMapperTest {
         assertThat(members).extracting(Cluster.Member::state).containsExactly("presiding", "following", "catching-up");
     }
 
-    private static List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
-        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
-        return new ClusterMapper(facts, status(self, role, List.of(peers))).cluster().members();
+    @Test
+    void aVoterThatDoesNotVoteShowsItselfAsItsPresidentDoes() {
+        var emptied = status(new NodeId(2), NodeStatus.Role.FOLLOWING, List.of(), Optional.of("its disk is new"));
+
+        assertThat(members(emptied)).extracting(Cluster.Member::state).containsExactly("catching-up");
     }
 
-    private static NodeStatus status(NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers) {
+    private static List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
+        return members(status(self, role, List.of(peers), Optional.empty()));
+    }
+
+    private static List<Cluster.Member> members(NodeStatus status) {
+        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
+        return new ClusterMapper(facts, status).cluster().members();
+    }
+
+    private static NodeStatus status(
+            NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers, Optional<String> obstacle) {
         return new NodeStatus(
                 self,
                 role,
@@ -61,7 +73,8 @@ class ClusterMapperTest {
                 new Slot(41),
                 new Slot(42),
                 true,
-                new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
+                new NodeStatus.Membership(
+                        FOUNDERS, FOUNDERS, obstacle.isEmpty(), true, Optional.empty(), obstacle, false),
                 new NodeStatus.Storage(
                         new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, new StateMeter.Memory(10, 100)),
                 peers,
