@@ -135,6 +135,11 @@ final class LedgerRoom {
         return closed >= HEARTBEATS_CLOSED;
     }
 
+    /** Whether some commands must wait for room in the ledger, even if all voters answer. */
+    boolean isThrottling() {
+        return small <= 0 || large <= 0;
+    }
+
     /** Which commands of clients a president may propose. */
     Admitted admitted() {
         if (small <= 0) {

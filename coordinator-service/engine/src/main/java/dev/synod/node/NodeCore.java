@@ -92,6 +92,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         counters.commands().beginTurn(now, ports.clock().wall());
         consensus.beginTurn(now);
         commands.useLevel(consensus.governing().level());
+        boolean isBusy = maintenance.room().isThrottling() || consensus.delivery().isPaused();
+        commands.throttled(isBusy && consensus.isPresiding());
         clients.beginTurn(now, maintenance.obstacle());
     }
 

@@ -102,6 +102,7 @@ final class PendingCommands {
     private long lastNumber;
     private long bytes;
     private int level = FeatureLevel.FIRST;
+    private boolean isThrottled;
 
     /** Creates an empty list. {@code life} is the random number of this run of the node. */
     PendingCommands(
@@ -123,6 +124,11 @@ final class PendingCommands {
     /** Writes new commands for this feature level from now on: the one in force at the next slot. */
     void useLevel(int inForce) {
         level = inForce;
+    }
+
+    /** Sets whether this node presides and holds commands back for a snapshot, or until its ledger has room. */
+    void throttled(boolean isNow) {
+        isThrottled = isNow;
     }
 
     /** Adds a client's command. */
@@ -335,8 +341,8 @@ final class PendingCommands {
     void timeOut(long number) {
         var request = remove(number);
         if (request != null) {
-            request.answer.complete(
-                    request.sentIn.isPresent() ? new Answer.Unknown<>() : new Answer.NoQuorum<>());
+            Answer<Outcome> notSent = isThrottled ? new Answer.Overloaded<>() : new Answer.NoQuorum<>();
+            request.answer.complete(request.sentIn.isPresent() ? new Answer.Unknown<>() : notSent);
         }
     }
 }

@@ -66,6 +66,35 @@ class LedgerBytesTest {
         assertThat(table.wait(publish(session, 1).getFirst())).isInstanceOf(Answer.Done.class);
     }
 
+    @Test
+    void areRefusedAsOverloadIfTheyWaitForRoomTooLong() {
+        var session = table.openSession();
+        table.journal(table.president().status().self()).refuseSnapshots();
+
+        assertThatWaitingEndsAsOverload(session);
+    }
+
+    @Test
+    void areRefusedAsOverloadIfTheyWaitForASnapshotTooLong() {
+        var session = table.openSession();
+        table.holdBackground();
+
+        assertThatWaitingEndsAsOverload(session);
+    }
+
+    /** The voters answer, so "no quorum" would send an operator the wrong way. */
+    private void assertThatWaitingEndsAsOverload(SessionId session) {
+        var answers = new ArrayList<CompletableFuture<Answer<Outcome>>>();
+        for (int round = 0; round < 12; round++) {
+            answers.addAll(publish(session, 12, Duration.ofMillis(250)));
+            table.advance(Duration.ofMillis(300));
+        }
+
+        assertThat(answers)
+                .<Class<?>>map(answer -> answer.join().getClass())
+                .containsOnly(Answer.Done.class, Answer.Overloaded.class);
+    }
+
     /** One node cannot make snapshots: it takes no more, and the others go on. */
     @Test
     void doNotFillANodeWhoseSnapshotsFail() {
@@ -118,12 +147,16 @@ class LedgerBytesTest {
     }
 
     private List<CompletableFuture<Answer<Outcome>>> publish(SessionId session, int times) {
+        return publish(session, times, WITHIN);
+    }
+
+    private List<CompletableFuture<Answer<Outcome>>> publish(SessionId session, int times, Duration within) {
         var answers = new ArrayList<CompletableFuture<Answer<Outcome>>>();
         for (int time = 0; time < times; time++) {
             var draft = new EventDraft(
                     "bulk", Optional.empty(), new EventContent.Json(new byte[EVENT]), List.of());
             var publish = new Command.Publish(session, new TopicName("bulk"), List.of(draft), Optional.empty());
-            answers.add(table.president().submit(publish, WITHIN));
+            answers.add(table.president().submit(publish, within));
         }
         return answers;
     }
