@@ -97,8 +97,8 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
 
     private Cluster.Member self() {
         boolean presides = standing.president().filter(standing.self()::equals).isPresent();
-        boolean isFit = standing.ready() && standing.membership().obstacle().isEmpty();
-        boolean follows = isFit || standing.president().isEmpty();
+        boolean isFit = standing.membership().obstacle().isEmpty() && !standing.storage().diskFull();
+        boolean follows = isFit && (standing.ready() || standing.president().isEmpty());
         return new Cluster.Member(
                 standing.self().number(),
                 address(standing.self()),

@@ -22,6 +22,10 @@ class ClusterMapperTest {
     private static final Optional<Duration> JUST_NOW = Optional.of(Duration.ofMillis(25));
     private static final Configuration FOUNDERS = Configuration.founding(Founders.addresses(3));
 
+    private Optional<NodeId> president = Optional.of(PRESIDENT);
+    private Optional<String> obstacle = Optional.empty();
+    private boolean isDiskFull;
+
     /** A follower counts no votes, so it knows the president's progress only from its heartbeats. */
     @Test
     void aFollowerShowsWhatItsPresidentHasAnnounced() {
@@ -48,26 +52,38 @@ class ClusterMapperTest {
 
     @Test
     void aVoterThatDoesNotVoteShowsItselfAsItsPresidentDoes() {
-        var emptied = status(new NodeId(2), NodeStatus.Role.FOLLOWING, List.of(), Optional.of("its disk is new"));
+        obstacle = Optional.of("its disk is new");
+        assertThat(ownState()).isEqualTo("catching-up");
 
-        assertThat(members(emptied)).extracting(Cluster.Member::state).containsExactly("catching-up");
+        president = Optional.empty();
+        assertThat(ownState()).as("also without a president").isEqualTo("catching-up");
+
+        obstacle = Optional.empty();
+        assertThat(ownState()).isEqualTo("following");
     }
 
-    private static List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
-        return members(status(self, role, List.of(peers), Optional.empty()));
+    @Test
+    void aVoterWithAFullDiskDoesNotShowItselfAsFollowing() {
+        isDiskFull = true;
+
+        assertThat(ownState()).isEqualTo("catching-up");
     }
 
-    private static List<Cluster.Member> members(NodeStatus status) {
+    private String ownState() {
+        return members(new NodeId(2), NodeStatus.Role.FOLLOWING).getFirst().state();
+    }
+
+    private List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
         var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
-        return new ClusterMapper(facts, status).cluster().members();
+        return new ClusterMapper(facts, status(self, role, List.of(peers))).cluster().members();
     }
 
-    private static NodeStatus status(
-            NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers, Optional<String> obstacle) {
+    private NodeStatus status(NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers) {
+        var memory = new StateMeter.Memory(10, 100);
         return new NodeStatus(
                 self,
                 role,
-                Optional.of(PRESIDENT),
+                president,
                 new Ballot(7, PRESIDENT),
                 new Slot(41),
                 new Slot(41),
@@ -75,8 +91,7 @@ class ClusterMapperTest {
                 true,
                 new NodeStatus.Membership(
                         FOUNDERS, FOUNDERS, obstacle.isEmpty(), true, Optional.empty(), obstacle, false),
-                new NodeStatus.Storage(
-                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, new StateMeter.Memory(10, 100)),
+                new NodeStatus.Storage(new Slot(1), Slot.ZERO, 0, isDiskFull, false, false, Duration.ZERO, memory),
                 peers,
                 0,
                 3,
