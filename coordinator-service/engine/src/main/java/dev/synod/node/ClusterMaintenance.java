@@ -267,7 +267,8 @@ final class ClusterMaintenance {
                     gone
                             ? new AdminDecision.Accepted()
                             : new AdminDecision.Declined("no node took over within " + TO_TAKE_OVER.toSeconds()
-                                    + " s. Check that " + to.map(n -> "node " + n).orElse("another voter") + " runs")));
+                                    + " s. Check that " + to.map(n -> "node " + n).orElse("another voter")
+                                    + " runs and votes")));
         }
     }
 

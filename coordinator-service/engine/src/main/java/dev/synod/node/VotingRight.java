@@ -279,7 +279,8 @@ final class VotingRight {
         }
         if (isReplaced()) {
             return Optional.of("its disk is new, but the cluster knows node " + self + " by another disk. Start it with"
-                    + " synod.node.on-damage=replace, so that it takes the place of the lost one under a new id");
+                    + " synod.node.on-damage=replace, so that it takes the place of the lost one under a new id. It"
+                    + " then ends once, and gets that id at its next start");
         }
         if (!isFounding()) {
             return Optional.empty();
