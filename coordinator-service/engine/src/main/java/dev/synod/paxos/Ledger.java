@@ -42,8 +42,8 @@ final class Ledger {
 
         private long bytesFrom(int first) {
             long from = bytes;
-            for (int at = 0; at < first && decrees[at] != null; at++) {
-                from -= OVERHEAD + decrees[at].size();
+            for (int at = 0; at < first; at++) {
+                from -= decrees[at] == null ? 0 : OVERHEAD + decrees[at].size(); // null if it is truncated
             }
             return from;
         }

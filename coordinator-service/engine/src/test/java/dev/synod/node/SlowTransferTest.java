@@ -53,6 +53,27 @@ class SlowTransferTest {
         }
     }
 
+    /** The president once took it for far behind, and let less and less through until its ledger was full. */
+    @Test
+    void afterwardsLargeCommandsNoLongerWait() {
+        var session = table.openSession();
+        var returning = table.others(table.president()).getFirst().status().self();
+        table.kill(returning);
+        for (int topic = 0; topic < 4; topic++) {
+            assertThat(table.wait(publish(session, "full" + topic, 10))).isInstanceOf(Answer.Done.class);
+        }
+        table.narrow(returning, 1 << 20);
+        table.start(returning);
+        table.advance(Duration.ofSeconds(8));
+        assertThat(table.node(returning.number()).status().ready()).isTrue();
+
+        for (int round = 0; round < 5; round++) {
+            var writing = publish(session, "busy", 1);
+            table.advance(Duration.ofMillis(100));
+            assertThat(writing).as("round " + round).isDone();
+        }
+    }
+
     /** The president must hold large commands back, and small ones are usually requests for locks. */
     @Test
     void meanwhileSmallCommandsDoNotWaitForLargeOnes() {

@@ -48,6 +48,9 @@ class LedgerTest {
                 int skipped = random.nextInt(list.size() + 1);
                 assertThat(ledger.from(new Slot(truncated + skipped + 1)))
                         .isEqualTo(list.subList(skipped, list.size()));
+                assertThat(ledger.bytesAfter(new Slot(truncated + skipped)) * list.size())
+                        .as("all decrees have the same size")
+                        .isEqualTo(ledger.bytesAfter(ledger.truncated()) * (list.size() - skipped));
                 if (skipped < list.size()) {
                     assertThat(ledger.get(new Slot(truncated + skipped + 1))).isEqualTo(list.get(skipped));
                 }
