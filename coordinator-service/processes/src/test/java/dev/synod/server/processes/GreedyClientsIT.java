@@ -1,6 +1,7 @@
 package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.synod.testreport.Ports;
 import java.io.IOException;
@@ -176,7 +177,12 @@ class GreedyClientsIT {
     /** Reads only the status of the answer. */
     private Socket beginToRead(String path) throws IOException {
         var socket = ask(path);
-        assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+        var in = socket.getInputStream();
+        var status = new String(in.readNBytes(12), StandardCharsets.US_ASCII);
+        if (!status.equals("HTTP/1.1 200")) {
+            fail("reader " + readers.size() + " got " + status
+                    + new String(in.readNBytes(in.available()), StandardCharsets.UTF_8));
+        }
         return socket;
     }
 

@@ -129,16 +129,19 @@ public final class Admission {
         }
     }
 
-    /** Notes how long a request took, if it did not wait for a change. */
+    /** Notes how long a request took, if it did not wait for a change or for a slow client. */
     void served(ServedConnection connection, RequestPriority priority) {
         if (priority == RequestPriority.ORDINARY && !connection.hasWaited()) {
             took(System.nanoTime() - connection.began());
         }
     }
 
-    /** Notes how many nanoseconds an ordinary request took. */
+    /** Notes how many nanoseconds an ordinary request took. Among few, a slow one is no reason to admit fewer. */
     void took(long nanos) {
-        ordinary.onSample(0, nanos, places.taken(), false);
+        int taken = places.taken();
+        if (nanos <= SLOW.toNanos() || taken - keeping.get() > FEWEST) {
+            ordinary.onSample(0, nanos, taken, false);
+        }
     }
 
     void disconnectLate() {

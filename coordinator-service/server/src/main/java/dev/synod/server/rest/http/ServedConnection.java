@@ -79,9 +79,9 @@ final class ServedConnection implements ClientConnection {
         return began;
     }
 
-    /** Whether the current request has waited for a change. */
+    /** Whether the current request has waited for a change, or for its client until that was disconnected. */
     boolean hasWaited() {
-        return hasWaited;
+        return hasWaited || disconnected;
     }
 
     /** Runs this once, when the current request gives its place back for good. */
