@@ -66,7 +66,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         now = ports.clock().nanos();
         nextHeartbeat = now;
         timings = new LoopTimings(now);
-        commands = new PendingCommands(settings, ports.transport(), timeouts, counters, life);
+        commands = new PendingCommands(settings, ports.transport(), timeouts, counters, life, this::isThrottled);
         consensus = new ConsensusDriver(settings, ports, this, counters, () -> later.accept(() -> {}));
         reads = new PendingReads(ports.transport(), life, consensus.votingRight()::confirmation);
         transfer = new PresidencyTransfer(consensus, expirations);
@@ -92,8 +92,6 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         counters.commands().beginTurn(now, ports.clock().wall());
         consensus.beginTurn(now);
         commands.useLevel(consensus.governing().level());
-        boolean isBusy = maintenance.room().isThrottling() || consensus.delivery().isPaused();
-        commands.throttled(isBusy && consensus.isPresiding());
         clients.beginTurn(now, maintenance.obstacle());
     }
 
@@ -200,6 +198,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 && !transfer.isWanted()
                 && !consensus.delivery().isPaused() // clients may know events that are not applied here
                 && consensus.freeSlots() > 0;
+    }
+
+    private boolean isThrottled() {
+        return consensus.isPresiding() && (maintenance.room().isThrottling() || consensus.delivery().isPaused());
     }
 
     private void proposeWaiting() {

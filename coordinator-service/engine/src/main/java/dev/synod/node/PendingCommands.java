@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,7 @@ final class PendingCommands {
     private final Timeouts timeouts;
     private final NodeCounters counters;
     private final long life;
+    private final BooleanSupplier isThrottled;
     private RepeatTimer repeats;
     private long lastRepeated;
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
@@ -102,16 +104,27 @@ final class PendingCommands {
     private long lastNumber;
     private long bytes;
     private int level = FeatureLevel.FIRST;
-    private boolean isThrottled;
 
-    /** Creates an empty list. {@code life} is the random number of this run of the node. */
+    /**
+     * Creates an empty list.
+     *
+     * @param life the random number of this run of the node
+     * @param isThrottled whether this node presides and holds commands back for a snapshot, or until its ledger has
+     *     room
+     */
     PendingCommands(
-            NodeSettings settings, Transport transport, Timeouts timeouts, NodeCounters counters, long life) {
+            NodeSettings settings,
+            Transport transport,
+            Timeouts timeouts,
+            NodeCounters counters,
+            long life,
+            BooleanSupplier isThrottled) {
         this.settings = settings;
         this.transport = transport;
         this.timeouts = timeouts;
         this.counters = counters;
         this.life = life;
+        this.isThrottled = isThrottled;
         repeats = newTimer();
     }
 
@@ -124,11 +137,6 @@ final class PendingCommands {
     /** Writes new commands for this feature level from now on: the one in force at the next slot. */
     void useLevel(int inForce) {
         level = inForce;
-    }
-
-    /** Sets whether this node presides and holds commands back for a snapshot, or until its ledger has room. */
-    void throttled(boolean isNow) {
-        isThrottled = isNow;
     }
 
     /** Adds a client's command. */
@@ -341,7 +349,7 @@ final class PendingCommands {
     void timeOut(long number) {
         var request = remove(number);
         if (request != null) {
-            Answer<Outcome> notSent = isThrottled ? new Answer.Overloaded<>() : new Answer.NoQuorum<>();
+            Answer<Outcome> notSent = isThrottled.getAsBoolean() ? new Answer.Overloaded<>() : new Answer.NoQuorum<>();
             request.answer.complete(request.sentIn.isPresent() ? new Answer.Unknown<>() : notSent);
         }
     }

@@ -33,7 +33,8 @@ class PendingCommandsTest {
             (to, message) -> {},
             new Timeouts(),
             new NodeCounters(),
-            1);
+            1,
+            () -> false);
     private final List<CompletableFuture<Answer<Outcome>>> answers = new ArrayList<>();
 
     /** Found by the simulation at seed 1622302832: the neighbour of what was given up got its answer. */

@@ -217,7 +217,8 @@ class UpgradeTest {
                 (to, message) -> {},
                 new Timeouts(),
                 new NodeCounters(),
-                7);
+                7,
+                () -> false);
         var answer = new CompletableFuture<Answer<Outcome>>();
         pending.submit(HARMLESS, Instant.EPOCH, Long.MAX_VALUE, answer);
         pending.notUpgraded(new RequestId(new NodeId(2), 7, 1));
