@@ -12,5 +12,10 @@ public enum Rules {
     ROOM_FROM_ALL_TOPICS,
 
     /** New events are also accepted if the decree has removed as much as they add, and more is left to remove. */
-    ROOM_FOR_ITSELF
+    ROOM_FOR_ITSELF;
+
+    /** Returns whether these rules are {@code other}, or later ones. */
+    public boolean includes(Rules other) {
+        return compareTo(other) >= 0;
+    }
 }

@@ -276,13 +276,14 @@ public final class TopicTable {
      * @param components how many processes the publisher knows
      */
     public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
-        long before = meter.memory().used();
         long bytes = EventSize.of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
-        if (meter.isFullForEvents(bytes)) {
-            mayTrim += rules == Rules.FIRST ? 0 : (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
-            trimOldest(bytes, rules == Rules.FIRST ? MOST_LOOKS : mayTrim);
+        if (!meter.isFullForEvents(bytes)) {
+            return Optional.empty();
         }
+        long before = meter.memory().used();
+        mayTrim += rules == Rules.FIRST ? 0 : (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
+        trimOldest(bytes, rules == Rules.FIRST ? MOST_LOOKS : mayTrim);
         TopicEntry entry = topics.get(topic.text());
         if (entry != null && meter.isFullForEvents(bytes)) {
             long unarchived = archived.isPresent() ? entry.unarchivedBytes() : 0;
@@ -294,7 +295,7 @@ public final class TopicTable {
                 }
             }
         }
-        boolean hasFreedEnough = rules == Rules.ROOM_FOR_ITSELF && before - meter.memory().used() >= bytes;
+        boolean hasFreedEnough = rules.includes(Rules.ROOM_FOR_ITSELF) && before - meter.memory().used() >= bytes;
         return hasFreedEnough ? Optional.empty() : meter.refusalOfEvents(bytes);
     }
 
