@@ -131,7 +131,7 @@ public final class Admission {
 
     /** Notes how long a request took, if it did not wait for a change or for a slow client. */
     void served(ServedConnection connection, RequestPriority priority) {
-        if (priority == RequestPriority.ORDINARY && !connection.hasWaited()) {
+        if (priority == RequestPriority.ORDINARY && connection.hasServiceTime()) {
             took(System.nanoTime() - connection.began());
         }
     }

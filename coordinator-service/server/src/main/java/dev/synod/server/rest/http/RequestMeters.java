@@ -82,7 +82,7 @@ public final class RequestMeters extends ValveBase {
             refusals.increment();
         }
         // A request that was refused unread has no connection here, and the time of a long poll says nothing.
-        if (connection instanceof ServedConnection served && !served.hasWaited()) {
+        if (connection instanceof ServedConnection served && served.hasServiceTime()) {
             counted.time().record(System.nanoTime() - served.began(), TimeUnit.NANOSECONDS);
         }
     }

@@ -79,9 +79,12 @@ final class ServedConnection implements ClientConnection {
         return began;
     }
 
-    /** Whether the current request has waited for a change, or for its client until that was disconnected. */
-    boolean hasWaited() {
-        return hasWaited || disconnected;
+    /**
+     * Whether the current request's time shows how fast this instance is. It does not if the request has waited for a
+     * change, or for its client until that was disconnected.
+     */
+    boolean hasServiceTime() {
+        return !hasWaited && !disconnected;
     }
 
     /** Runs this once, when the current request gives its place back for good. */
