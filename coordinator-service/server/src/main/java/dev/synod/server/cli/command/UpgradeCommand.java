@@ -81,7 +81,7 @@ public final class UpgradeCommand extends PrintingCommand {
         var old = nodes(members, member -> member.path("level").isNumber() && member.path("level").asInt() < newest);
         if (!unknown.isEmpty()) {
             return "This instance does not know the release of node " + unknown
-                    + ". Start it, or ask a voter with --url.";
+                    + ". If that node is stopped, start it. If it runs, ask it or the president with --url.";
         }
         if (newest <= inForce) {
             return "No member supports a higher level. To upgrade, start the new release on one node after the other.";
