@@ -1,6 +1,7 @@
 package dev.synod.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -40,5 +41,11 @@ public record HoldRequest(
             Optional<String> waitAtMost,
             Optional<Boolean> queue) {
         this(session, ttl, process, mode, permits, lockDelay, waitAtMost, queue, Optional.empty());
+    }
+
+    /** Returns this request with another wait, in whole milliseconds. */
+    public HoldRequest withWait(Duration wait) {
+        var text = Optional.of(DurationText.format(wait));
+        return new HoldRequest(session, ttl, process, mode, permits, lockDelay, text, queue, open);
     }
 }

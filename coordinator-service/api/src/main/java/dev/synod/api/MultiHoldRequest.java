@@ -1,6 +1,7 @@
 package dev.synod.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,12 @@ public record MultiHoldRequest(
             Optional<String> waitAtMost,
             Optional<Boolean> queue) {
         this(session, ttl, process, locks, lockDelay, waitAtMost, queue, Optional.empty());
+    }
+
+    /** Returns this request with another wait, in whole milliseconds. */
+    public MultiHoldRequest withWait(Duration wait) {
+        var text = Optional.of(DurationText.format(wait));
+        return new MultiHoldRequest(session, ttl, process, locks, lockDelay, text, queue, open);
     }
 
     /**

@@ -8,7 +8,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.web.util.UriUtils;
 
 /**
- * An HTTP request to Synod's API. Retries send the same request.
+ * An HTTP request to Synod's API.
  *
  * @param path with a placeholder in braces for each variable
  * @param body JSON
@@ -29,6 +29,16 @@ record ApiRequest(
     /** Whether the request changes nothing, so that it is safe to lose its answer. */
     boolean isRead() {
         return method.equals(HttpMethod.GET);
+    }
+
+    /** Whether the server may wait for a change before it answers. */
+    boolean mayWait() {
+        return !waitAtMost.isZero();
+    }
+
+    /** Whether the request is sent again if no coordinator answers. A keep-alive is not. */
+    boolean isRetried() {
+        return !patience.isZero();
     }
 
     /** The path with its variables, encoded. */

@@ -1,29 +1,35 @@
 package dev.synod.client.rest;
 
 import dev.synod.api.BearerToken;
+import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
 import dev.synod.api.http.HttpConnection.Request;
 import dev.synod.client.SynodException;
-import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** One coordinator, with a circuit breaker of its own: if one coordinator does not answer, the others may. */
 final class Endpoint {
 
-    /** Only missing answers open the breaker. Any answer counts as a success, even a 503. */
+    /**
+     * Only missing answers open the breaker. Any answer counts as a success, even a 503. After a second, all requests
+     * pass until the first of them ends.
+     */
     private static final CircuitBreakerConfig SILENCE = CircuitBreakerConfig.custom()
             .slidingWindowSize(8)
             .minimumNumberOfCalls(4)
             .waitDurationInOpenState(Duration.ofSeconds(1))
             .permittedNumberOfCallsInHalfOpenState(1)
-            .recordExceptions(SynodException.class)
             .build();
 
     private final URI address;
@@ -32,6 +38,12 @@ final class Endpoint {
     private final Supplier<Optional<BearerToken>> token;
     private final TraceHeader trace;
     private final CircuitBreaker breaker;
+
+    /** The connections of the requests that wait for a change. */
+    private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
+
+    /** Whether a request without a wait has timed out since the last answer. */
+    private volatile boolean isStalled;
 
     Endpoint(URI address, ConnectionPool connections, RestSettings settings) {
         this.address = address;
@@ -49,10 +61,40 @@ final class Endpoint {
      * @throws SynodException.UnknownOutcome if it may have been sent and no answer came
      */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
+        if (request.isRetried()) {
+            passBreaker();
+        }
         try {
-            return breaker.executeSupplier(() -> answered(request, context));
-        } catch (CallNotPermittedException open) {
-            throw new SynodException.Unavailable(address + " did not answer the last requests", open);
+            var answer = answered(request, context);
+            isStalled = false;
+            breaker.onSuccess(0, TimeUnit.NANOSECONDS);
+            return answer;
+        } catch (SynodException silent) {
+            if (!Thread.currentThread().isInterrupted()) {
+                breaker.onError(0, TimeUnit.NANOSECONDS, silent);
+            }
+            throw silent;
+        }
+    }
+
+    private void passBreaker() {
+        if (!breaker.tryAcquirePermission()) {
+            throw new SynodException.Unavailable(address + " did not answer the last requests");
+        }
+        breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
+    }
+
+    /**
+     * Ends the requests that wait here, if this coordinator has stalled: it would not tell them of a change either.
+     * Call this when another coordinator has answered in its place, so that they can go there.
+     */
+    void endWaitsIfStalled() {
+        if (isStalled) {
+            for (var connection : waiting) {
+                if (waiting.remove(connection)) {
+                    connection.close();
+                }
+            }
         }
     }
 
@@ -65,13 +107,15 @@ final class Endpoint {
                 + ", but not as Synod does: look for a proxy that answers itself or removes the header Synod-Position");
     }
 
-    /** Runs inside the breaker, which logs exceptions: they must not contain secrets. */
+    /** The breaker logs the exceptions, so they must not contain secrets. */
     private HttpAnswer answered(ApiRequest request, Optional<String> context) {
         try {
-            return exchange(request(request, context), request.timeout().plus(request.waitAtMost()));
+            return exchange(request, context);
         } catch (NotConnectedException failed) {
+            noteTimeout(failed.reason(), request);
             throw new SynodException.Unavailable("cannot connect to " + address, failed.reason());
         } catch (IOException failed) {
+            noteTimeout(failed, request);
             // Without the cause: it may quote the answer, and a proxy or a wrong server may send back the token.
             throw new SynodException.UnknownOutcome(address + " did not answer in time, or closed the connection ("
                     + failed.getClass().getSimpleName() + ")");
@@ -80,6 +124,12 @@ final class Endpoint {
             var failed = new IllegalStateException("the HTTP client failed: " + quoting.getClass().getName());
             failed.setStackTrace(quoting.getStackTrace());
             throw failed;
+        }
+    }
+
+    private void noteTimeout(IOException failure, ApiRequest request) {
+        if (failure instanceof SocketTimeoutException && !request.mayWait()) {
+            isStalled = true;
         }
     }
 
@@ -92,11 +142,15 @@ final class Endpoint {
         return new Request(request.method().name(), base + request.target(), headers, request.body().orElse(""));
     }
 
-    private HttpAnswer exchange(Request request, Duration limit) throws IOException {
+    private HttpAnswer exchange(ApiRequest request, Optional<String> context) throws IOException {
+        var message = request(request, context);
         var pooled = connections.take(address);
+        if (request.mayWait()) {
+            waiting.add(pooled.connection());
+        }
         boolean isWhole = false;
         try {
-            var answer = pooled.connection().send(request, limit);
+            var answer = pooled.connection().send(message, request.timeout().plus(request.waitAtMost()));
             isWhole = true;
             return new HttpAnswer(
                     answer.status(),
@@ -105,7 +159,8 @@ final class Endpoint {
                     answer.header("synod-context"),
                     answer.header("retry-after"));
         } finally {
-            if (isWhole) {
+            boolean isOpen = !request.mayWait() || waiting.remove(pooled.connection());
+            if (isWhole && isOpen) {
                 connections.giveBack(pooled);
             } else {
                 pooled.connection().close();

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * All coordinators of the settings. A request goes to the one that answered last, then to each of the others, and then
@@ -49,12 +50,15 @@ final class Endpoints {
 
     /** Sends a request and returns the successful answer. */
     HttpAnswer settle(ApiRequest request) {
-        return CausalContextHolder.telling(() -> settled(request));
+        return settle(request, left -> request);
     }
 
-    private HttpAnswer settled(ApiRequest request) {
-        var context = context();
-        var round = new Rounds(request, context);
+    /** @param again returns the request for a retry, from what is left of its wait */
+    HttpAnswer settle(ApiRequest request, Function<Duration, ApiRequest> again) {
+        return CausalContextHolder.telling(() -> settled(new Rounds(request, again, context())));
+    }
+
+    private static HttpAnswer settled(Rounds round) {
         try {
             var answer = Retry.decorateSupplier(RETRY, round::once).get();
             answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
@@ -79,12 +83,15 @@ final class Endpoints {
     private final class Rounds {
 
         private final ApiRequest request;
+        private final Function<Duration, ApiRequest> again;
         private final Optional<String> context;
         private final long begin = System.nanoTime();
+        private boolean isRetry;
         private boolean mayHaveHappened;
 
-        Rounds(ApiRequest request, Optional<String> context) {
+        Rounds(ApiRequest request, Function<Duration, ApiRequest> again, Optional<String> context) {
             this.request = request;
+            this.again = again;
             this.context = context;
         }
 
@@ -97,9 +104,10 @@ final class Endpoints {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);
                 try {
-                    var answer = endpoint.send(request, context);
+                    var answer = endpoint.send(attempt(), context);
                     if (answer.isSuccess()) {
                         preferred = next;
+                        endWaits(first, i);
                         return answer;
                     }
                     var refused = json.refusal(answer);
@@ -111,6 +119,22 @@ final class Endpoints {
                 mayHaveHappened |= last instanceof SynodException.UnknownOutcome && !request.isRead();
             }
             throw end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
+        }
+
+        private ApiRequest attempt() {
+            if (!isRetry) {
+                isRetry = true;
+                return request;
+            }
+            var left = request.waitAtMost().minusNanos(System.nanoTime() - begin);
+            return again.apply(Duration.ofMillis(Math.max(0, left.toMillis())));
+        }
+
+        /** Ends the waits at those coordinators that this round has passed over because they have stalled. */
+        private void endWaits(int first, int passed) {
+            for (int i = 0; i < passed; i++) {
+                endpoints.get((first + i) % endpoints.size()).endWaitsIfStalled();
+            }
         }
 
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */

@@ -88,7 +88,10 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        var answer = put("/v1/locks/{lock}/holds/{hold}", request, wait(request.waitAtMost()), lock, hold);
+        var path = "/v1/locks/{lock}/holds/{hold}";
+        var answer = endpoints.settle(
+                putRequest(path, request, wait(request.waitAtMost()), lock, hold),
+                left -> putRequest(path, request.withWait(left), left, lock, hold));
         return json.read(answer, Hold.class);
     }
 
@@ -99,7 +102,10 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
-        var answer = put("/v1/holds/{hold}", request, wait(request.waitAtMost()), hold);
+        var path = "/v1/holds/{hold}";
+        var answer = endpoints.settle(
+                putRequest(path, request, wait(request.waitAtMost()), hold),
+                left -> putRequest(path, request.withWait(left), left, hold));
         return json.read(answer, MultiHold.class);
     }
 
@@ -124,7 +130,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Candidate stand(String election, String candidate, CandidateRequest request) {
         var path = "/v1/elections/{election}/candidates/{candidate}";
-        return json.read(put(path, request, Duration.ZERO, election, candidate), Candidate.class);
+        return json.read(put(path, request, election, candidate), Candidate.class);
     }
 
     @Override
@@ -146,7 +152,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public Run claim(String job, Instant firing, ClaimRequest request) {
-        return json.read(put("/v1/jobs/{job}/runs/{firing}", request, Duration.ZERO, job, firing), Run.class);
+        return json.read(put("/v1/jobs/{job}/runs/{firing}", request, job, firing), Run.class);
     }
 
     @Override
@@ -184,8 +190,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Cursor moveCursor(String topic, String consumer, long sequence) {
         var body = new CursorRequest(Optional.of(sequence));
-        return json.read(
-                put("/v1/topics/{topic}/consumers/{consumer}", body, Duration.ZERO, topic, consumer), Cursor.class);
+        return json.read(put("/v1/topics/{topic}/consumers/{consumer}", body, topic, consumer), Cursor.class);
     }
 
     @Override
@@ -206,8 +211,12 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         settle(HttpMethod.DELETE, path, Duration.ZERO, variables);
     }
 
-    private HttpAnswer put(String path, Object body, Duration wait, Object... variables) {
-        return endpoints.settle(new ApiRequest(
+    private HttpAnswer put(String path, Object body, Object... variables) {
+        return endpoints.settle(putRequest(path, body, Duration.ZERO, variables));
+    }
+
+    private ApiRequest putRequest(String path, Object body, Duration wait, Object... variables) {
+        return new ApiRequest(
                 HttpMethod.PUT,
                 path,
                 List.of(variables),
@@ -215,7 +224,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                 Optional.empty(),
                 wait,
                 settings.answerTimeout(),
-                settings.patience()));
+                settings.patience());
     }
 
     private HttpAnswer post(String path, Object body, Optional<String> key, Object... variables) {

@@ -1,0 +1,197 @@
+package dev.synod.client.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.synod.api.DurationText;
+import dev.synod.api.Hold;
+import dev.synod.api.HoldRequest;
+import dev.synod.client.SynodException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Does a request that waits for a lock leave other requests alone, and does it end in its time? */
+@Timeout(30)
+class LockWaitsTest {
+
+    private static final String SESSION =
+            """
+            {"id":"p@7","process":"p","ttl":"10s","metadata":{},"openedPosition":7,"openedAt":"2026-01-01T00:00:00Z",
+             "holds":[],"candidacies":[]}""";
+
+    private static final String HELD =
+            """
+            {"lock":"ledger","hold":"h","session":"p@7","mode":"exclusive","state":"held","fencingToken":9,
+             "grantedPosition":9,"grantedAt":"2026-01-01T00:00:00Z","queuePosition":null,"context":null}""";
+
+    /** As many as the circuit breaker looks at. */
+    private static final int MANY = 8;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<HttpServer> servers = new ArrayList<>();
+
+    /** Answers short requests. The test answers those for a lock. */
+    private final class Coordinator {
+
+        private final HttpServer server;
+        private final BlockingQueue<HttpExchange> waiting = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
+        private final AtomicInteger toCut = new AtomicInteger();
+        private volatile boolean isFrozen;
+
+        Coordinator() throws IOException {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server.createContext("/", this::receive);
+            server.start();
+            servers.add(server);
+        }
+
+        private void receive(HttpExchange exchange) throws IOException {
+            var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            if (toCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                exchange.close();
+            } else if (exchange.getRequestMethod().equals("PUT")) {
+                waits.add(DurationText.parse(body.replaceAll(".*\"wait\":\"([^\"]+)\".*", "$1")));
+                waiting.add(exchange);
+            } else if (!isFrozen) {
+                answer(exchange, SESSION);
+            }
+        }
+
+        URI address() {
+            return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        }
+    }
+
+    private static void answer(HttpExchange exchange, String json) throws IOException {
+        var body = json.getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Synod-Position", "9");
+        exchange.sendResponseHeaders(200, body.length);
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    @AfterEach
+    void end() {
+        threads.shutdownNow();
+        servers.forEach(server -> server.stop(0));
+    }
+
+    private static RestSynodClient client(Coordinator... coordinators) {
+        return new RestSynodClient(RestSettings.of(Stream.of(coordinators).map(Coordinator::address).toList()));
+    }
+
+    private static Hold acquire(RestSynodClient client) {
+        Optional<String> none = Optional.empty();
+        var request = new HoldRequest(
+                Optional.of("p@7"), none, none, none, Optional.empty(), none, Optional.of("1m"), Optional.empty());
+        return client.acquire("ledger", "h", request);
+    }
+
+    private Future<Hold> acquireInBackground(RestSynodClient client) {
+        return threads.submit(() -> acquire(client));
+    }
+
+    @Test
+    void aKeepAliveIsSentEvenIfTheLastRequestsGotNoAnswer() throws IOException {
+        var only = new Coordinator();
+        var client = client(only);
+        only.toCut.set(MANY);
+        for (int i = 0; i < MANY; i++) {
+            assertThatThrownBy(() -> client.keepAlive("p@7")).isInstanceOf(SynodException.class);
+        }
+
+        assertThat(client.keepAlive("p@7").id()).isEqualTo("p@7");
+    }
+
+    /** A node has started again, and the first request that it gets waits for a minute. */
+    @Test
+    void aWaitingRequestDoesNotKeepOthersFromACoordinatorThatIsBack() throws Exception {
+        var only = new Coordinator();
+        var client = client(only);
+        only.toCut.set(MANY / 2);
+        var unused = acquireInBackground(client);
+        only.waiting.take();
+
+        assertThatCode(() -> client.release("till", "h")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void interruptsAreNoFailuresOfACoordinator() throws Exception {
+        var only = new Coordinator();
+        var client = new RestSynodClient(RestSettings.of(List.of(only.address())).withPatience(Duration.ofNanos(1)));
+        for (int i = 0; i < MANY; i++) {
+            var thread = new Thread(new FutureTask<>(() -> acquire(client)));
+            thread.start();
+            only.waiting.take();
+            thread.interrupt();
+            thread.join();
+        }
+
+        assertThatCode(() -> client.release("till", "h")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aRequestThatIsSentAgainWaitsOnlyForTheRestOfItsTime() throws Exception {
+        var only = new Coordinator();
+        var unused = acquireInBackground(client(only));
+
+        only.waiting.take().close();
+
+        assertThat(only.waits.take()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(only.waits.take()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(1).minusMillis(50));
+    }
+
+    /** Otherwise the process may have the lock for a minute without knowing it. */
+    @Test
+    void aWaitingRequestFollowsTheKeepAlivesAwayFromAFrozenCoordinator() throws Exception {
+        var first = new Coordinator();
+        var second = new Coordinator();
+        var client = client(first, second);
+        var hold = acquireInBackground(client);
+        first.waiting.take();
+        first.isFrozen = true;
+
+        client.keepAlive("p@7");
+        answer(second.waiting.take(), HELD);
+
+        assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
+    /** To move, it would risk its place in the queue. */
+    @Test
+    void aWaitingRequestStaysIfOnlyAnotherConnectionWasCut() throws Exception {
+        var first = new Coordinator();
+        var client = client(first, new Coordinator());
+        var hold = acquireInBackground(client);
+        var waiting = first.waiting.take();
+        first.toCut.set(1);
+
+        client.keepAlive("p@7");
+        answer(waiting, HELD);
+
+        assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+}
