@@ -12,6 +12,7 @@ class ActiveSession {
 
     private final String session;
     private final Timers timers;
+    private final HoldIds holdIds = new HoldIds();
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
@@ -33,6 +34,10 @@ class ActiveSession {
 
     Timers timers() {
         return timers;
+    }
+
+    HoldIds holdIds() {
+        return holdIds;
     }
 
     boolean isAlive() {

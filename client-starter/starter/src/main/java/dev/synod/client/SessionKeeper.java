@@ -3,6 +3,7 @@ package dev.synod.client;
 import dev.synod.api.DurationText;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
+import dev.synod.api.Session;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -286,6 +288,11 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             had.stream()
                     .filter(lease -> !lease.isIn(session))
                     .forEach(lease -> lease.lose("it was taken away in the cluster"));
+            session.holds().stream()
+                    .filter(held -> kept.holdIds().isGivenUp(held.hold()))
+                    .collect(Collectors.toMap(Session.HeldLock::hold, held -> held, (first, part) -> first))
+                    .values()
+                    .forEach(held -> executor.execute(() -> releaseQuietly(held)));
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
         } catch (RuntimeException e) {
             lastFailure = describe(e);
@@ -295,6 +302,16 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 LOG.log(Level.DEBUG, "a keep-alive failed: {0}", lastFailure);
                 keepAliveAfter(kept, timers.nanos() + settings.ttl().toNanos() / 12);
             }
+        }
+    }
+
+    /** Releases a hold that was granted after its caller had given up. It may be of one lock or of several. */
+    private void releaseQuietly(Session.HeldLock held) {
+        try {
+            client.release(held.lock(), held.hold());
+            client.releaseAll(held.hold());
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "releasing a late grant failed; the next keep-alive shows it again: {0}", describe(e));
         }
     }
 

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
@@ -67,12 +66,13 @@ public final class SessionLocks implements Locks {
         while (true) {
             var left = left(end);
             var active = keeper.require(left);
-            var granted = new Acquiring(wanted, active, end).granted();
+            var acquiring = new Acquiring(wanted, active, end);
+            var granted = acquiring.granted();
             if (granted.isPresent()) {
                 return granted.map(held -> held);
             }
-            // The place in the queue ended with the session. If there is time left, try again in the next session.
-            if (active.isAlive() || left(end).isZero()) {
+            // The place in the queue was lost, or ended with the session. If there is time left, try again.
+            if ((active.isAlive() && !acquiring.hasLostPlace) || left(end).isZero()) {
                 return Optional.empty();
             }
         }
@@ -208,15 +208,19 @@ public final class SessionLocks implements Locks {
         private final Wanted wanted;
         private final ActiveSession active;
         private final long end;
-        private final String hold = UUID.randomUUID().toString();
+        private final String hold;
+
+        /** A late duplicate of a request can take the hold out of the queue. */
+        private boolean hasLostPlace;
 
         Acquiring(Wanted wanted, ActiveSession active, long end) {
             this.wanted = wanted;
             this.active = active;
             this.end = end;
+            hold = active.holdIds().next();
         }
 
-        /** Empty if the lock is not free in time, or if the session is over. */
+        /** Empty if the lock is not free in time, if the hold has lost its place, or if the session is over. */
         Optional<Held> granted() {
             boolean isQueued = false;
             try {
@@ -235,6 +239,7 @@ public final class SessionLocks implements Locks {
                 }
                 return Optional.empty();
             } catch (RuntimeException failed) {
+                active.holdIds().giveUp(hold);
                 if (isRefusal(failed)) {
                     return Optional.empty();
                 }
@@ -252,7 +257,11 @@ public final class SessionLocks implements Locks {
                 keeper.ended(active);
                 return true;
             }
-            return failed instanceof SynodException.Refused refused && refused.type() == ProblemType.LOCK_UNAVAILABLE;
+            if (!(failed instanceof SynodException.Refused refused)) {
+                return false;
+            }
+            hasLostPlace = refused.type() == ProblemType.HOLD_RELEASED;
+            return hasLostPlace || refused.type() == ProblemType.LOCK_UNAVAILABLE;
         }
 
         private Optional<Held> admitted(long token) {
@@ -265,8 +274,10 @@ public final class SessionLocks implements Locks {
         }
 
         private PersistentRelease release() {
-            return new PersistentRelease(
-                    "the lock " + wanted.name(), active, executor, () -> wanted.release(hold));
+            return new PersistentRelease("the lock " + wanted.name(), active, executor, () -> {
+                wanted.release(hold);
+                active.holdIds().giveUp(hold);
+            });
         }
     }
 

@@ -52,6 +52,9 @@ class ScriptedClient implements SynodClient {
     /** What is held, by the names that its holders gave. */
     final List<Session.HeldLock> held = new ArrayList<>();
 
+    /** The holds of all requests to acquire a lock. */
+    final List<Session.HeldLock> wanted = new ArrayList<>();
+
     private int sessions;
 
     static SynodException.Refused refused(ProblemType type) {
@@ -143,6 +146,7 @@ class ScriptedClient implements SynodClient {
                 + request.mode().map(mode -> " as " + mode).orElse("")
                 + request.permits().map(permits -> " of " + permits).orElse("")
                 + request.lockDelay().map(delay -> " delayed by " + delay).orElse(""));
+        wanted.add(new Session.HeldLock(lock, hold));
         var answer = next(holds);
         held.add(new Session.HeldLock(lock, hold));
         return answer;
@@ -165,7 +169,7 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public void releaseAll(String hold) {
-        throw new UnsupportedOperationException();
+        asked.add("release several");
     }
 
     @Override

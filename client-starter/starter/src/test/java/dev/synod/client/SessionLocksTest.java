@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.Session;
 import dev.synod.api.clock.CausalContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,6 +136,65 @@ class SessionLocksTest {
         timers.run();
 
         assertThat(client.asked).containsExactly("acquire in s1 waiting 0s", "release ledger");
+    }
+
+    /** A paused node carries out the first request after another node has refused the second. */
+    @Test
+    void aGrantThatComesAfterTheRefusalIsReleasedAfterTheNextKeepAlive() {
+        client.holds.add(() -> {
+            throw ScriptedClient.refused(ProblemType.LOCK_UNAVAILABLE);
+        });
+        assertThat(locks.tryAcquire("ledger", Duration.ZERO)).isEmpty();
+        client.held.addAll(client.wanted);
+
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(client.held).isEmpty();
+    }
+
+    @Test
+    void aGrantThatComesAfterItsReleaseIsReleasedAgain() {
+        client.holds.add(() -> {
+            throw new SynodException.UnknownOutcome("lost");
+        });
+        assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ZERO)).isInstanceOf(SynodException.class);
+        timers.run();
+        client.held.addAll(client.wanted);
+
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(client.held).isEmpty();
+    }
+
+    @Test
+    void aKeepAliveReleasesNoHoldThatIsHeldOrAskedForOrAnothersInThisSession() {
+        client.held.add(new Session.HeldLock("till", "named-by-the-application"));
+        client.holds.add(() -> {
+            client.held.addAll(client.wanted); // granted, but the answer is late
+            timers.advance(Duration.ofSeconds(4));
+            return ScriptedClient.held("s1", 42);
+        });
+
+        var held = locks.acquire("ledger", Duration.ofSeconds(30));
+        timers.advance(Duration.ofSeconds(8));
+
+        assertThat(held.isValid()).isTrue();
+        assertThat(client.asked).containsExactly("acquire in s1 waiting 30s");
+    }
+
+    /** A late duplicate of the request has hung up, and so has taken the hold out of the queue. */
+    @Test
+    void whoseHoldWasTakenOutOfTheQueueGoesOnWaitingWithANewOne() {
+        client.holds.add(() -> {
+            timers.advance(Duration.ofSeconds(2));
+            throw ScriptedClient.refused(ProblemType.HOLD_RELEASED);
+        });
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+
+        assertThat(locks.tryAcquire("ledger", Duration.ofSeconds(5))).isPresent();
+
+        assertThat(client.asked).containsExactly("acquire in s1 waiting 5s", "acquire in s1 waiting 3s");
+        assertThat(client.wanted).doesNotHaveDuplicates();
     }
 
     @Test
