@@ -12,7 +12,7 @@ class ActiveSession {
 
     private final String session;
     private final Timers timers;
-    private final HoldIds holdIds = new HoldIds();
+    private final LateRequests late = new LateRequests();
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
@@ -36,8 +36,8 @@ class ActiveSession {
         return timers;
     }
 
-    HoldIds holdIds() {
-        return holdIds;
+    LateRequests late() {
+        return late;
     }
 
     boolean isAlive() {

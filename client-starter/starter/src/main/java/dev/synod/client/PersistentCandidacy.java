@@ -151,9 +151,11 @@ final class PersistentCandidacy implements Elections.Candidacy {
     }
 
     private void withdraw(Attempt last) {
-        new PersistentRelease("the candidacy in " + election, last.active, context.executor, () ->
-                        context.client.withdraw(election, last.candidate))
-                .now();
+        Runnable request = () -> {
+            context.client.withdraw(election, last.candidate);
+            last.active.late().withdrawn(election, last.candidate);
+        };
+        new PersistentRelease("the candidacy in " + election, last.active, context.executor, request).now();
     }
 
     /** Enters the election as a new candidate of the current session, unless there already is one. */
@@ -242,6 +244,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private synchronized void forget(Attempt mine) {
         if (attempt.filter(mine::equals).isPresent()) {
             attempt = Optional.empty();
+            mine.active.late().withdrawn(election, mine.candidate);
             lead.ifPresent(lost -> lost.lose("its candidate is no longer in the election"));
             end();
         }

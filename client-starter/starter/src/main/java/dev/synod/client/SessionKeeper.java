@@ -3,7 +3,6 @@ package dev.synod.client;
 import dev.synod.api.DurationText;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
-import dev.synod.api.Session;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -20,7 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,11 +286,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             had.stream()
                     .filter(lease -> !lease.isIn(session))
                     .forEach(lease -> lease.lose("it was taken away in the cluster"));
-            session.holds().stream()
-                    .filter(held -> kept.holdIds().isGivenUp(held.hold()))
-                    .collect(Collectors.toMap(Session.HeldLock::hold, held -> held, (first, part) -> first))
-                    .values()
-                    .forEach(held -> executor.execute(() -> releaseQuietly(held)));
+            kept.late().removals(session, client).forEach(removal -> executor.execute(() -> removeQuietly(removal)));
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
         } catch (RuntimeException e) {
             lastFailure = describe(e);
@@ -305,13 +299,11 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         }
     }
 
-    /** Releases a hold that was granted after its caller had given up. It may be of one lock or of several. */
-    private void releaseQuietly(Session.HeldLock held) {
+    private static void removeQuietly(Runnable removal) {
         try {
-            client.release(held.lock(), held.hold());
-            client.releaseAll(held.hold());
+            removal.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "releasing a late grant failed; the next keep-alive shows it again: {0}", describe(e));
+            LOG.log(Level.DEBUG, "undoing a late request failed; the next keep-alive tries again: {0}", describe(e));
         }
     }
 

@@ -217,7 +217,7 @@ public final class SessionLocks implements Locks {
             this.wanted = wanted;
             this.active = active;
             this.end = end;
-            hold = active.holdIds().next();
+            hold = active.late().nextHold();
         }
 
         /** Empty if the lock is not free in time, if the hold has lost its place, or if the session is over. */
@@ -239,7 +239,7 @@ public final class SessionLocks implements Locks {
                 }
                 return Optional.empty();
             } catch (RuntimeException failed) {
-                active.holdIds().giveUp(hold);
+                active.late().giveUp(hold);
                 if (isRefusal(failed)) {
                     return Optional.empty();
                 }
@@ -276,7 +276,7 @@ public final class SessionLocks implements Locks {
         private PersistentRelease release() {
             return new PersistentRelease("the lock " + wanted.name(), active, executor, () -> {
                 wanted.release(hold);
-                active.holdIds().giveUp(hold);
+                active.late().giveUp(hold);
             });
         }
     }

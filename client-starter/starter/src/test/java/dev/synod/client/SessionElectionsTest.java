@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.Candidate;
 import dev.synod.api.Election;
 import dev.synod.api.ProblemType;
+import dev.synod.api.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -163,6 +165,24 @@ class SessionElectionsTest {
         client.isSilent = true;
         timers.advance(Duration.ofSeconds(11));
         assertThat(candidacy.isDecided()).as("with the next session it is open again").isFalse();
+    }
+
+    /** A paused node enters the candidate after its withdrawal. If it became leader, nobody would do the work. */
+    @Test
+    void aCandidateThatComesBackAfterItsWithdrawalIsWithdrawnAfterTheNextKeepAlive() {
+        var candidacies = List.of(new Session.Candidacy("reports", client.candidate.orElseThrow().candidate()));
+        var session = new Session("s1", "p", "10s", Map.of(), 1, ScriptedClient.WHENEVER, List.of(), candidacies);
+        client.keepAlives.add(() -> session);
+        timers.advance(Duration.ofSeconds(4));
+        assertThat(client.asked).as("while it stands").doesNotContain("withdraw reports");
+        candidacy.withdraw();
+        hear();
+        client.asked.clear();
+
+        client.keepAlives.add(() -> session);
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(client.asked).containsExactly("withdraw reports");
     }
 
     @Test
