@@ -51,7 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "  0:measured",
-            "  1:all requests of a workload were refused, or failed",
+            "  1:all requests of a measurement were refused, or failed",
             " 69:an instance did not answer",
             " 77:an instance refused the clients; the message says why",
             "143:stopped"
@@ -185,7 +185,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (plot.isPresent()) {
             Files.writeString(plot.get(), Plots.of(results, clients));
         }
-        return results.stream().allMatch(result -> result.most().succeeded() > 0) ? 0 : ExitCode.FAILED;
+        return results.stream().allMatch(WorkloadResult::isMeasured) ? 0 : ExitCode.FAILED;
     }
 
     private WorkloadResult measure(Workload workload, BenchClients group) throws InterruptedException {

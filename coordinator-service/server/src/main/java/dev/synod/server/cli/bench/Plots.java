@@ -19,7 +19,7 @@ final class Plots {
                 joined(results, result -> "\"" + result.workload() + "\""),
                 "a second",
                 results.stream().map(result -> result.most().perSecond()).toList()));
-        for (var result : results) {
+        for (var result : results.stream().filter(WorkloadResult::isMeasured).toList()) {
             text.append('\n').append(chart(
                     result.workload() + ", " + Math.round(result.rate()) + " a second",
                     "\"50 %\", \"90 %\", \"99 %\", \"99.9 %\", \"max\"",

@@ -21,22 +21,31 @@ record WorkloadResult(Workload workload, Measurement most, double rate, Measurem
                 "WORKLOAD", "MOST/S", "RATE/S", "50 %", "90 %", "99 %", "99.9 %", "MAX", "REFUSED", "FAILED");
     }
 
+    /** Whether requests succeeded in both measurements. */
+    boolean isMeasured() {
+        return most.succeeded() > 0 && steady.succeeded() > 0;
+    }
+
     /** Shows the result as a line below the headings, with times in milliseconds. */
     String row() {
         return LINE.formatted(
                 workload,
                 Math.round(most.perSecond()),
                 Math.round(rate),
-                shortened(steady.millis(50)),
-                shortened(steady.millis(90)),
-                shortened(steady.millis(99)),
-                shortened(steady.millis(99.9)),
-                shortened(steady.millis(100)),
+                time(50),
+                time(90),
+                time(99),
+                time(99.9),
+                time(100),
                 most.refused() + steady.refused(),
                 most.failed() + steady.failed());
     }
 
-    private static String shortened(double millis) {
+    private String time(double percent) {
+        if (steady.succeeded() == 0) {
+            return "-";
+        }
+        double millis = steady.millis(percent);
         return String.format(Locale.ROOT, millis < 10 ? "%.2f" : millis < 100 ? "%.1f" : "%.0f", millis);
     }
 
@@ -62,7 +71,7 @@ record WorkloadResult(Workload workload, Measurement most, double rate, Measurem
         fields.put("refused", measured.refused());
         fields.put("failed", measured.failed());
         fields.put("unsent", measured.unsent());
-        fields.put("millis", times);
+        fields.put("millis", measured.succeeded() > 0 ? times : Map.of());
         return fields;
     }
 }
