@@ -287,12 +287,11 @@ public final class TopicTable {
         TopicEntry entry = topics.get(topic.text());
         if (entry != null && meter.isFullForEvents(bytes)) {
             long unarchived = archived.isPresent() ? entry.unarchivedBytes() : 0;
-            if (!meter.isFullForEvents(bytes - entry.bytes() + unarchived)) {
-                while (meter.isFullForEvents(bytes) && mayTrim > 0) {
-                    mayTrim--;
-                    meter.work(1);
-                    takeFirst(entry);
-                }
+            boolean canHelp = !meter.isFullForEvents(bytes - entry.bytes() + unarchived);
+            while (canHelp && meter.isFullForEvents(bytes) && mayTrim > 0) {
+                mayTrim--;
+                meter.work(1);
+                takeFirst(entry);
             }
         }
         boolean hasFreedEnough = rules.includes(Rules.ROOM_FOR_ITSELF) && before - meter.memory().used() >= bytes;
