@@ -17,7 +17,7 @@ public abstract sealed class SynodException extends RuntimeException {
         super(message, cause);
     }
 
-    /** Synod rejected the request: see {@link #problem}. Nothing happened. */
+    /** Synod rejected the request: see {@link #problem}. Nothing happened, unless {@link #followsUnknownOutcome}. */
     public static final class Refused extends SynodException {
 
         private static final long serialVersionUID = 1;
@@ -29,6 +29,18 @@ public abstract sealed class SynodException extends RuntimeException {
             super(problem.title() + ": " + problem.detail());
             this.type = type;
             this.problem = problem;
+        }
+
+        /** The refusal of a retry. Its cause is the failure of the {@code earlier} attempt. */
+        public Refused(Refused retry, UnknownOutcome earlier) {
+            super(String.valueOf(retry.getMessage()), earlier);
+            type = retry.type;
+            problem = retry.problem;
+        }
+
+        /** Whether Synod rejected only a retry. An earlier attempt may have taken effect, or may still do so. */
+        public boolean followsUnknownOutcome() {
+            return getCause() instanceof UnknownOutcome;
         }
 
         public ProblemType type() {

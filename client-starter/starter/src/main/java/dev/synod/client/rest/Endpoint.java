@@ -12,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,13 +85,17 @@ final class Endpoint {
         breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
     }
 
+    boolean hasWaits() {
+        return !waiting.isEmpty();
+    }
+
     /**
      * Ends the requests that wait here, if this coordinator has stalled: it would not tell them of a change either.
      * Call this when another coordinator has answered in its place, so that they can go there.
      */
     void endWaitsIfStalled() {
         if (isStalled) {
-            for (var connection : waiting) {
+            for (var connection : List.copyOf(waiting)) {
                 if (waiting.remove(connection)) {
                     connection.close();
                 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * All coordinators of the settings. A request goes to the one that answered last, then to each of the others, and then
- * again, until it succeeds, is rejected or runs out of time.
+ * All coordinators of the settings. A request goes to the preferred one, then to each of the others, and then again,
+ * until it succeeds, is rejected or runs out of time. One that answers in another's place becomes the preferred one.
  */
 final class Endpoints {
 
@@ -34,6 +34,7 @@ final class Endpoints {
     private final List<Endpoint> endpoints;
     private final Json json;
     private volatile int preferred;
+    private volatile int watched;
 
     Endpoints(RestSettings settings, Json json) {
         connections = new ConnectionPool(settings);
@@ -68,6 +69,18 @@ final class Endpoints {
         }
     }
 
+    /** Keep-alives go in turn to the coordinators at which requests wait. So they show if one of those stalls. */
+    private int nextWatched() {
+        for (int i = 1; i <= endpoints.size(); i++) {
+            int next = (watched + i) % endpoints.size();
+            if (endpoints.get(next).hasWaits()) {
+                watched = next;
+                return next;
+            }
+        }
+        return preferred;
+    }
+
     private static Optional<String> context() {
         var known = CausalContextHolder.current();
         return known.isEmpty() ? Optional.empty() : Optional.of(known.toString());
@@ -87,7 +100,9 @@ final class Endpoints {
         private final Optional<String> context;
         private final long begin = System.nanoTime();
         private boolean isRetry;
-        private boolean mayHaveHappened;
+
+        /** The last attempt that may have taken effect. */
+        private Optional<SynodException.UnknownOutcome> open = Optional.empty();
 
         Rounds(ApiRequest request, Function<Duration, ApiRequest> again, Optional<String> context) {
             this.request = request;
@@ -99,15 +114,17 @@ final class Endpoints {
         HttpAnswer once() {
             SynodException last = null;
             var pause = Duration.ZERO;
-            int first = preferred;
+            int first = request.isRetried() ? preferred : nextWatched();
             for (int i = 0; i < endpoints.size(); i++) {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);
                 try {
                     var answer = endpoint.send(attempt(), context);
                     if (answer.isSuccess()) {
-                        preferred = next;
-                        endWaits(first, i);
+                        if (i > 0) {
+                            preferred = next;
+                            endWaits(first, i);
+                        }
                         return answer;
                     }
                     var refused = json.refusal(answer);
@@ -116,7 +133,9 @@ final class Endpoints {
                 } catch (SynodException.Unavailable | SynodException.UnknownOutcome silent) {
                     last = silent;
                 }
-                mayHaveHappened |= last instanceof SynodException.UnknownOutcome && !request.isRead();
+                if (last instanceof SynodException.UnknownOutcome unknown && !request.isRead()) {
+                    open = Optional.of(unknown);
+                }
             }
             throw end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
         }
@@ -138,13 +157,14 @@ final class Endpoints {
         }
 
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */
-        private SynodException unsettled(SynodException.Refused refused) {
-            var type = refused.type();
+        private SynodException unsettled(SynodException.Refused answer) {
+            var type = answer.type();
+            var refused = open.map(earlier -> new SynodException.Refused(answer, earlier)).orElse(answer);
             if (type == ProblemType.TOO_MANY_REQUESTS) {
                 return refused;
             }
             var message = String.valueOf(refused.getMessage());
-            if (mayHaveHappened && (type == ProblemType.UNAUTHENTICATED || type == ProblemType.FORBIDDEN)) {
+            if (open.isPresent() && (type == ProblemType.UNAUTHENTICATED || type == ProblemType.FORBIDDEN)) {
                 // Perhaps Synod accepted an earlier request, and the token has changed since.
                 return new SynodException.UnknownOutcome(message, refused);
             }
@@ -161,7 +181,7 @@ final class Endpoints {
             var said = last;
             if (last instanceof SynodException.UnknownOutcome && request.isRead()) {
                 said = new SynodException.Unavailable(String.valueOf(last.getMessage()), last);
-            } else if (mayHaveHappened) {
+            } else if (open.isPresent()) {
                 said = new SynodException.UnknownOutcome(String.valueOf(last.getMessage()), last);
             }
             var limit = request.patience().plus(request.waitAtMost());

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.http.HttpMethod;
 
 /** Sends requests to Synod's REST API: to the coordinators of one cluster, or to a sidecar. */
@@ -117,7 +118,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public boolean isCurrent(String lock, long fencingToken) {
         try {
-            get("/v1/locks/{lock}/check?fencingToken={token}", Duration.ZERO, lock, fencingToken);
+            get("/v1/locks/{lock}/check?fencingToken={token}", lock, fencingToken);
             return true;
         } catch (SynodException.Refused refused) {
             if (refused.type() == ProblemType.STALE_FENCING_TOKEN) {
@@ -141,7 +142,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Election election(String election, long position, Duration wait) {
         var path = "/v1/elections/{election}?afterPosition={position}&wait={wait}";
-        return json.read(get(path, wait, election, position, DurationText.format(wait)), Election.class);
+        return json.read(poll(path, wait, election, position), Election.class);
     }
 
     @Override
@@ -170,14 +171,13 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public List<Event> events(String topic, long after, Duration wait) {
         var path = "/v1/topics/{topic}/events?after={after}&wait={wait}";
-        return json.read(get(path, wait, topic, after, DurationText.format(wait)), EventPage.class)
-                .events();
+        return json.read(poll(path, wait, topic, after), EventPage.class).events();
     }
 
     @Override
     public Optional<Cursor> cursor(String topic, String consumer) {
         try {
-            var answer = get("/v1/topics/{topic}/consumers/{consumer}", Duration.ZERO, topic, consumer);
+            var answer = get("/v1/topics/{topic}/consumers/{consumer}", topic, consumer);
             return Optional.of(json.read(answer, Cursor.class));
         } catch (SynodException.Refused refused) {
             if (refused.type() == ProblemType.NO_SUCH_CONSUMER) {
@@ -195,20 +195,26 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public Relation relation(String event, String other) {
-        return json.read(get("/v1/events/{event}/relation/{other}", Duration.ZERO, event, other), EventRelation.class)
-                .relation();
+        return json.read(get("/v1/events/{event}/relation/{other}", event, other), EventRelation.class).relation();
     }
 
     private static Duration wait(Optional<String> text) {
         return text.map(DurationText::parse).orElse(Duration.ZERO);
     }
 
-    private HttpAnswer get(String path, Duration wait, Object... variables) {
-        return settle(HttpMethod.GET, path, wait, variables);
+    private HttpAnswer get(String path, Object... variables) {
+        return endpoints.settle(bare(HttpMethod.GET, path, Duration.ZERO, variables));
+    }
+
+    /** @param path has the variables name, after and wait, in this order */
+    private HttpAnswer poll(String path, Duration wait, String name, long after) {
+        Function<Duration, ApiRequest> request =
+                left -> bare(HttpMethod.GET, path, left, name, after, DurationText.format(left));
+        return endpoints.settle(request.apply(wait), request);
     }
 
     private void delete(String path, Object... variables) {
-        settle(HttpMethod.DELETE, path, Duration.ZERO, variables);
+        endpoints.settle(bare(HttpMethod.DELETE, path, Duration.ZERO, variables));
     }
 
     private HttpAnswer put(String path, Object body, Object... variables) {
@@ -239,8 +245,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                 settings.patience()));
     }
 
-    private HttpAnswer settle(HttpMethod method, String path, Duration wait, Object... variables) {
-        return endpoints.settle(new ApiRequest(
+    /** A request without a body. */
+    private ApiRequest bare(HttpMethod method, String path, Duration wait, Object... variables) {
+        return new ApiRequest(
                 method,
                 path,
                 List.of(variables),
@@ -248,6 +255,6 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                 Optional.empty(),
                 wait,
                 settings.answerTimeout(),
-                settings.patience()));
+                settings.patience());
     }
 }

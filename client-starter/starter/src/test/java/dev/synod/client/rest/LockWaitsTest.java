@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.synod.api.DurationText;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.MultiHoldRequest;
 import dev.synod.client.SynodException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,10 +28,15 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Does a request that waits for a lock leave other requests alone, and does it end in its time? */
 @Timeout(30)
@@ -46,13 +52,16 @@ class LockWaitsTest {
             {"lock":"ledger","hold":"h","session":"p@7","mode":"exclusive","state":"held","fencingToken":9,
              "grantedPosition":9,"grantedAt":"2026-01-01T00:00:00Z","queuePosition":null,"context":null}""";
 
+    /** In the query or in the body. */
+    private static final Pattern WAIT = Pattern.compile("wait(?:=|\":\")(\\w+)");
+
     /** As many as the circuit breaker looks at. */
     private static final int MANY = 8;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<HttpServer> servers = new ArrayList<>();
 
-    /** Answers short requests. The test answers those for a lock. */
+    /** Answers short requests. The test answers those that wait. */
     private final class Coordinator {
 
         private final HttpServer server;
@@ -70,10 +79,11 @@ class LockWaitsTest {
 
         private void receive(HttpExchange exchange) throws IOException {
             var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            var wait = WAIT.matcher(exchange.getRequestURI() + " " + body);
             if (toCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
                 exchange.close();
-            } else if (exchange.getRequestMethod().equals("PUT")) {
-                waits.add(DurationText.parse(body.replaceAll(".*\"wait\":\"([^\"]+)\".*", "$1")));
+            } else if (wait.find()) {
+                waits.add(DurationText.parse(wait.group(1)));
                 waiting.add(exchange);
             } else if (!isFrozen) {
                 answer(exchange, SESSION);
@@ -153,10 +163,22 @@ class LockWaitsTest {
         assertThatCode(() -> client.release("till", "h")).doesNotThrowAnyException();
     }
 
-    @Test
-    void aRequestThatIsSentAgainWaitsOnlyForTheRestOfItsTime() throws Exception {
+    static Stream<Named<Consumer<RestSynodClient>>> waitsOfAMinute() {
+        Optional<String> none = Optional.empty();
+        var several = new MultiHoldRequest(none, none, none, Optional.empty(), none, none, Optional.empty());
+        var minute = Duration.ofMinutes(1);
+        return Stream.of(
+                Named.of("one lock", LockWaitsTest::acquire),
+                Named.of("several locks", client -> client.acquireAll("h", several.withWait(minute))),
+                Named.of("an election", client -> client.election("reports", 1, minute)),
+                Named.of("events", client -> client.events("orders", 1, minute)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("waitsOfAMinute")
+    void aRequestThatIsSentAgainWaitsOnlyForTheRestOfItsTime(Consumer<RestSynodClient> request) throws Exception {
         var only = new Coordinator();
-        var unused = acquireInBackground(client(only));
+        var unused = threads.submit(() -> request.accept(client(only)));
 
         only.waiting.take().close();
 
@@ -180,11 +202,34 @@ class LockWaitsTest {
         assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
     }
 
+    @Test
+    void aWaitingRequestLeavesAFrozenCoordinatorThatTheOtherRequestsHadLeftBefore() throws Exception {
+        var first = new Coordinator();
+        var second = new Coordinator();
+        var client = client(first, second);
+        var hold = acquireInBackground(client);
+        first.waiting.take();
+        first.toCut.set(1);
+        client.keepAlive("p@7");
+        first.isFrozen = true;
+
+        client.keepAlive("p@7");
+        answer(second.waiting.take(), HELD);
+
+        assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
     /** To move, it would risk its place in the queue. */
     @Test
     void aWaitingRequestStaysIfOnlyAnotherConnectionWasCut() throws Exception {
         var first = new Coordinator();
-        var client = client(first, new Coordinator());
+        var second = new Coordinator();
+        var client = client(first, second);
+        first.isFrozen = true; // once, long ago
+        second.toCut.set(1);
+        assertThatThrownBy(() -> client.keepAlive("p@7")).isInstanceOf(SynodException.class);
+        first.isFrozen = false;
+        client.keepAlive("p@7");
         var hold = acquireInBackground(client);
         var waiting = first.waiting.take();
         first.toCut.set(1);

@@ -153,8 +153,18 @@ class RestSynodClientTest {
                 .isInstanceOfSatisfying(SynodException.Refused.class, refused -> {
                     assertThat(refused.type()).isEqualTo(ProblemType.INVALID_REQUEST);
                     assertThat(refused.problem().fields()).containsKey("holders");
+                    assertThat(refused.followsUnknownOutcome()).isFalse();
                 });
         assertThat(keys).hasSize(1);
+    }
+
+    @Test
+    void aNoToARetrySaysThatTheFirstAttemptGotNoAnswer() {
+        script.addAll(List.of(new Reply(0, ""), problem(ProblemType.SESSION_EXPIRED)));
+
+        assertThatThrownBy(() -> client(Duration.ofSeconds(20)).publish("topic", List.of(), "k1"))
+                .isInstanceOfSatisfying(
+                        SynodException.Refused.class, refused -> assertThat(refused.followsUnknownOutcome()).isTrue());
     }
 
     /** A proxy's, an application's on the wrong port, a captive portal's: nothing of it is Synod's word. */
