@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** Publishes events to the cluster and reads them. */
 public interface Events {
 
-    /** Publishes an event. It counts as later than all events that the current thread knows of. */
+    /**
+     * Publishes an event, at most once. It counts as later than all events that the current thread knows of.
+     *
+     * @throws SynodException.UnknownOutcome if it may have been published or not. Another call may publish it twice
+     */
     Event publish(String topic, Publication publication);
 
     /** The events after a sequence number, oldest first. If there are none, waits for the first one. */

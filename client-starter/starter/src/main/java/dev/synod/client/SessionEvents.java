@@ -31,15 +31,13 @@ public final class SessionEvents implements Events {
         var data = publication.data();
         var written = new Publication(
                 publication.type(), publication.key(), data == null ? null : json.apply(data));
-        var active = keeper.require();
         try {
-            return publish(active, topic, written);
+            return publish(keeper.require(), topic, written);
         } catch (SynodException.Refused refused) {
             if (!SessionKeeper.hasEnded(refused)) {
                 throw refused;
             }
             // Nothing was published. The event belongs to this process, not to one session: publish it in the next one.
-            keeper.ended(active);
             return publish(keeper.require(), topic, written);
         }
     }
@@ -51,8 +49,20 @@ public final class SessionEvents implements Events {
                 publication.key(),
                 publication.data(),
                 Optional.empty());
-        return client.publish(topic, List.of(request), UUID.randomUUID().toString())
-                .get(0);
+        try {
+            return client.publish(topic, List.of(request), UUID.randomUUID().toString()).get(0);
+        } catch (SynodException.Refused refused) {
+            if (SessionKeeper.hasEnded(refused)) {
+                keeper.ended(active);
+            }
+            if (refused.followsUnknownOutcome()) {
+                throw new SynodException.UnknownOutcome(
+                        "the event may be in " + topic + ": no answer came, and Synod refused the retry. "
+                                + refused.getMessage(),
+                        refused);
+            }
+            throw refused;
+        }
     }
 
     @Override

@@ -61,6 +61,11 @@ class ScriptedClient implements SynodClient {
         return new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
     }
 
+    /** The refusal of a retry whose first attempt got no answer. */
+    static SynodException.Refused refusedRetry(ProblemType type) {
+        return new SynodException.Refused(refused(type), new SynodException.UnknownOutcome("lost"));
+    }
+
     /** The refusal while the lock is in use with another number of permits. */
     static SynodException.Refused usedWith(int permits) {
         var type = ProblemType.HOLD_CONFLICT;

@@ -1,0 +1,57 @@
+package dev.synod.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.api.ProblemType;
+import dev.synod.api.event.Event;
+import dev.synod.api.event.PublishRequest;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Does one call publish at most one event, also if the session ends meanwhile? */
+class SessionEventsTest {
+
+    private final ArrayDeque<SynodException> answers = new ArrayDeque<>();
+    private final List<String> sessions = new ArrayList<>();
+    private final HandTimers timers = new HandTimers();
+    private final ScriptedClient client = new ScriptedClient() {
+        @Override
+        public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
+            sessions.add(events.get(0).session().orElseThrow());
+            throw answers.remove();
+        }
+    };
+    private final SessionKeeper keeper = new SessionKeeper(
+            client, timers, timers, SessionSettings.of("p", Duration.ofSeconds(10)));
+    private final SessionEvents events = new SessionEvents(client, keeper, timers, data -> data);
+
+    private void publish() {
+        events.publish("orders", new Events.Publication("order.placed", Optional.empty(), null));
+    }
+
+    @Test
+    void whatAnEndedSessionCannotHavePublishedGoesToTheNextSession() {
+        var second = ScriptedClient.refused(ProblemType.INVALID_REQUEST);
+        answers.addAll(List.of(ScriptedClient.refused(ProblemType.SESSION_EXPIRED), second));
+
+        assertThatThrownBy(this::publish).isSameAs(second);
+
+        assertThat(sessions).containsExactly("s1", "s2");
+    }
+
+    /** The key of the first attempt has ended with its session, so Synod would not recognize the event. */
+    @Test
+    void whatAnEndedSessionMayHavePublishedIsNotPublishedAgain() {
+        answers.add(ScriptedClient.refusedRetry(ProblemType.SESSION_EXPIRED));
+
+        assertThatThrownBy(this::publish).isInstanceOf(SynodException.UnknownOutcome.class);
+
+        assertThat(sessions).containsExactly("s1");
+        assertThat(keeper.session()).isNotEqualTo(Optional.of("s1"));
+    }
+}
