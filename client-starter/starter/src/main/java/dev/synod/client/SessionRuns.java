@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,9 @@ public final class SessionRuns implements Runs {
     /** Synod grants a run again to the session that has it. This set keeps a second thread from getting it. */
     private final Set<Named> claimed = ConcurrentHashMap.newKeySet();
 
+    /** The claims of which an attempt got no answer. Such an attempt can succeed after its caller has given up. */
+    private final Set<Named> unanswered = ConcurrentHashMap.newKeySet();
+
     public SessionRuns(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor) {
         this.client = client;
         this.keeper = keeper;
@@ -41,6 +45,7 @@ public final class SessionRuns implements Runs {
         var active = keeper.require();
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
+        unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
         if (!claimed.add(named)) {
             return Optional.empty();
         }
@@ -63,6 +68,7 @@ public final class SessionRuns implements Runs {
                     Optional.of(claim.maxAttempts()),
                     Optional.of(claim.overlap()));
             var run = settled(active, named, request);
+            unanswered.remove(named);
             var mine = new Mine(active, named, run);
             // Synod also answers with a run that this session has already finished.
             if (run.state() != Run.State.claimed || !active.admit(mine)) {
@@ -71,13 +77,43 @@ public final class SessionRuns implements Runs {
             mine.onLost(() -> claimed.remove(named));
             return Optional.of(mine);
         } catch (SynodException.Refused refused) {
+            if (refused.followsUnknownOutcome()) {
+                unanswered.add(named);
+            }
             if (refused.type() == ProblemType.ALREADY_CLAIMED) {
-                return Optional.empty();
+                return endLateRun(named, refused) ? ask(active, named, claim) : Optional.empty();
             }
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
             }
             throw refused;
+        }
+    }
+
+    /**
+     * Ends the run that is in the way of a claim, if this session got it without knowing. Nobody works on it, and it
+     * would stop the job until the session ends. Returns whether it did.
+     */
+    private boolean endLateRun(Named wanted, SynodException.Refused refused) {
+        if (!(refused.problem().fields().get("run") instanceof Map<?, ?> run
+                && run.get("session") instanceof String session
+                && run.get("firing") instanceof String firing
+                && run.get("fencingToken") instanceof Number token)) {
+            return false;
+        }
+        var late = new Named(session, wanted.job, Instant.parse(firing));
+        if (!unanswered.contains(late) || !claimed.add(late)) {
+            return false;
+        }
+        try {
+            var why = "it did not run: its process got no answer to the claim";
+            var outcome = new OutcomeRequest(Optional.of(token.longValue()), Optional.of("failed"), Optional.of(why));
+            client.finish(late.job, late.firing, outcome);
+            unanswered.remove(late);
+            LOG.log(Level.WARNING, "the run {0} of {1} is recorded as failed; {2}", firing, late.job, why);
+            return true;
+        } finally {
+            claimed.remove(late);
         }
     }
 
@@ -90,6 +126,7 @@ public final class SessionRuns implements Runs {
             } catch (SynodException.Unavailable | SynodException.UnknownOutcome open) {
                 if (!mayBeMine && open instanceof SynodException.UnknownOutcome) {
                     mayBeMine = true;
+                    unanswered.add(named);
                     LOG.log(
                             Level.WARNING,
                             "nobody knows yet who has the run {0} of {1}; asking again: {2}",

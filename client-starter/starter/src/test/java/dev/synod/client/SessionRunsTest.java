@@ -3,9 +3,11 @@ package dev.synod.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +103,71 @@ class SessionRunsTest {
 
         timers.run();
         assertThat(client.asked).contains("close s1");
+    }
+
+    /** The run of {@link #claim}, claimed by this session, is in the way of a later firing. */
+    private void refuseTheNextFiring(String session) {
+        var type = ProblemType.ALREADY_CLAIMED;
+        var run = Map.of("firing", "1970-01-01T00:00:00Z", "session", session, "state", "claimed", "fencingToken", 42);
+        client.runs.add(() -> {
+            throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of("run", run)));
+        });
+    }
+
+    private Optional<Runs.ClaimedRun> claimTheNextFiring() {
+        return runs.claim(new Runs.ClaimOptions("report", ScriptedClient.WHENEVER.plusSeconds(60), 3, false));
+    }
+
+    private void assertThatTheNextFiringEndsTheRun() {
+        refuseTheNextFiring("s1");
+        client.runs.add(() -> run(Run.State.failed));
+        client.runs.add(() -> run(Run.State.claimed));
+
+        assertThat(claimTheNextFiring()).isPresent();
+        assertThat(client.asked).containsExactly("finish failed");
+    }
+
+    /** A paused node carries out the first request after another node has refused the second. */
+    @Test
+    void aClaimThatSucceedsAfterItsRefusalDoesNotStopTheJob() {
+        client.runs.add(() -> {
+            throw ScriptedClient.refusedRetry(ProblemType.ALREADY_CLAIMED);
+        });
+        assertThat(claim()).isEmpty();
+
+        assertThatTheNextFiringEndsTheRun();
+    }
+
+    @Test
+    void aClaimWhoseThreadWasInterruptedDoesNotStopTheJob() {
+        client.runs.add(() -> {
+            Thread.currentThread().interrupt();
+            throw new SynodException.UnknownOutcome("interrupted");
+        });
+        assertThatThrownBy(this::claim).isInstanceOf(SynodException.UnknownOutcome.class);
+        assertThat(Thread.interrupted()).isTrue();
+
+        assertThatTheNextFiringEndsTheRun();
+    }
+
+    @Test
+    void aRunInTheWayStaysIfItIsAnothersOrAtWorkOrWasNotClaimedFromHere() {
+        refuseTheNextFiring("s1");
+        assertThat(claimTheNextFiring()).as("not claimed from here").isEmpty();
+
+        client.runs.add(() -> {
+            throw ScriptedClient.refusedRetry(ProblemType.ALREADY_CLAIMED);
+        });
+        claim();
+        refuseTheNextFiring("other@1");
+        assertThat(claimTheNextFiring()).as("another's").isEmpty();
+
+        client.runs.add(() -> run(Run.State.claimed));
+        assertThat(claim()).isPresent();
+        refuseTheNextFiring("s1");
+        assertThat(claimTheNextFiring()).as("at work").isEmpty();
+
+        assertThat(client.asked).isEmpty();
     }
 
     @Test
