@@ -267,6 +267,7 @@ public final class SessionLocks implements Locks {
         private Optional<Held> admitted(long token) {
             var held = new Held(this, token);
             if (active.admit(held)) {
+                held.onLost(() -> active.late().giveUp(hold));
                 return Optional.of(held);
             }
             release().inBackground();

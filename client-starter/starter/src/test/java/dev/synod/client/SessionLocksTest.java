@@ -150,6 +150,23 @@ class SessionLocksTest {
         timers.advance(Duration.ofSeconds(4));
 
         assertThat(client.held).isEmpty();
+        assertThat(client.asked).as("it may be a hold of several locks").contains("release several");
+    }
+
+    /** Otherwise a long session would remember every hold that it ever had. */
+    @Test
+    void aHoldThatWasReleasedOrBrokenIsNoLongerInUse() {
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+        client.holds.add(() -> ScriptedClient.held("s1", 43));
+        locks.acquire("ledger", Duration.ZERO).close();
+        locks.acquire("till", Duration.ZERO);
+        client.held.clear();
+        timers.advance(Duration.ofSeconds(4));
+
+        client.held.addAll(client.wanted);
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(client.held).isEmpty();
     }
 
     @Test
