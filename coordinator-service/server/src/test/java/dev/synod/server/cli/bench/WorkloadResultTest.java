@@ -12,7 +12,7 @@ class WorkloadResultTest {
 
     private final Measurement most = new Measurement();
     private final Measurement steady = new Measurement();
-    private final WorkloadResult result = new WorkloadResult(Workload.values()[0], most, 7, steady);
+    private final WorkloadResult result = new WorkloadResult(Workload.LOCKS, most, 7, steady);
 
     @Test
     void aSteadyLoadWithoutSuccessHasNoTimes() {
