@@ -34,7 +34,6 @@ final class Endpoints {
     private final List<Endpoint> endpoints;
     private final Json json;
     private volatile int preferred;
-    private volatile int watched;
 
     Endpoints(RestSettings settings, Json json) {
         connections = new ConnectionPool(settings);
@@ -69,16 +68,27 @@ final class Endpoints {
         }
     }
 
-    /** Keep-alives go in turn to the coordinators at which requests wait. So they show if one of those stalls. */
-    private int nextWatched() {
-        for (int i = 1; i <= endpoints.size(); i++) {
-            int next = (watched + i) % endpoints.size();
-            if (endpoints.get(next).hasWaits()) {
-                watched = next;
-                return next;
+    /**
+     * Also sends a request that has succeeded to each other coordinator at which requests wait, and ends those waits if
+     * it times out there. Returns at once. Requests seldom wait at another than the preferred one, and not for long.
+     */
+    void probeOthers(ApiRequest request) {
+        var usual = endpoints.get(preferred);
+        for (var endpoint : endpoints) {
+            if (!endpoint.equals(usual) && endpoint.hasWaits()) {
+                var thread = new Thread(() -> probe(endpoint, request), "synod-probe");
+                thread.setDaemon(true);
+                thread.start();
             }
         }
-        return preferred;
+    }
+
+    private static void probe(Endpoint endpoint, ApiRequest request) {
+        try {
+            endpoint.send(request, Optional.empty());
+        } catch (SynodException silent) {
+            endpoint.endWaitsIfStalled();
+        }
     }
 
     private static Optional<String> context() {
@@ -114,7 +124,7 @@ final class Endpoints {
         HttpAnswer once() {
             SynodException last = null;
             var pause = Duration.ZERO;
-            int first = request.isRetried() ? preferred : nextWatched();
+            int first = preferred;
             for (int i = 0; i < endpoints.size(); i++) {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);

@@ -70,7 +70,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     /** Tries each coordinator once, without retries: the next keep-alive follows soon. */
     @Override
     public Session keepAlive(String session) {
-        var answer = endpoints.settle(new ApiRequest(
+        var request = new ApiRequest(
                 HttpMethod.POST,
                 "/v1/sessions/{session}/keep-alive",
                 List.of(session),
@@ -78,7 +78,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                 Optional.empty(),
                 Duration.ZERO,
                 settings.keepAliveTimeout(),
-                Duration.ZERO));
+                Duration.ZERO);
+        var answer = endpoints.settle(request);
+        endpoints.probeOthers(request);
         return json.read(answer, Session.class);
     }
 

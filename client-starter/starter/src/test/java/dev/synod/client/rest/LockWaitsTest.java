@@ -68,6 +68,7 @@ class LockWaitsTest {
         private final BlockingQueue<HttpExchange> waiting = new LinkedBlockingQueue<>();
         private final BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
         private final AtomicInteger toCut = new AtomicInteger();
+        private final AtomicInteger answered = new AtomicInteger();
         private volatile boolean isFrozen;
 
         Coordinator() throws IOException {
@@ -86,6 +87,7 @@ class LockWaitsTest {
                 waits.add(DurationText.parse(wait.group(1)));
                 waiting.add(exchange);
             } else if (!isFrozen) {
+                answered.incrementAndGet();
                 answer(exchange, SESSION);
             }
         }
@@ -217,6 +219,22 @@ class LockWaitsTest {
         answer(second.waiting.take(), HELD);
 
         assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
+    /** Otherwise a frozen coordinator uses up a short TTL, and nobody notices if the preferred one freezes. */
+    @Test
+    void aKeepAliveGoesToThePreferredCoordinatorWhereverRequestsWait() throws Exception {
+        var first = new Coordinator();
+        var second = new Coordinator();
+        var client = client(first, second);
+        var unused = acquireInBackground(client);
+        first.waiting.take();
+        first.toCut.set(1);
+        client.keepAlive("p@7");
+
+        client.keepAlive("p@7");
+
+        assertThat(second.answered).hasValue(2);
     }
 
     /** To move, it would risk its place in the queue. */
