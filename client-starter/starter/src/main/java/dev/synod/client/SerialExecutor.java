@@ -32,8 +32,13 @@ final class SerialExecutor implements Executor {
     }
 
     private void run() {
-        for (var next = next(); next.isPresent(); next = next()) {
-            guarded(next.get()).run();
+        try {
+            for (var next = next(); next.isPresent(); next = next()) {
+                guarded(next.get()).run();
+            }
+        } catch (Error failed) {
+            executor.execute(this::run); // this thread ends, so another one takes the other tasks
+            throw failed;
         }
     }
 

@@ -105,14 +105,18 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
     }
 
     private void granted(Leadership lead) {
-        synchronized (this) {
-            if (!running.get() || !lead.isValid()) {
-                return;
-            }
+        try {
+            tellGranted(lead);
+        } finally {
+            lead.onLost(() -> revoked(lead)); // also if a listener failed: others may have begun to work
+        }
+    }
+
+    private synchronized void tellGranted(Leadership lead) {
+        if (running.get() && lead.isValid()) {
             told = Optional.of(lead);
             events.publishEvent(new OnGrantedEvent(this, context, role));
         }
-        lead.onLost(() -> revoked(lead));
     }
 
     private synchronized void revoked(Leadership lead) {

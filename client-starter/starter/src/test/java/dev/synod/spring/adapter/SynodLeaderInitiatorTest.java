@@ -1,6 +1,7 @@
 package dev.synod.spring.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
@@ -43,6 +44,20 @@ class SynodLeaderInitiatorTest {
         initiator.stand();
 
         assertThat(heard).containsExactly("granted", "revoked");
+    }
+
+    /** Some endpoints may have started before one failed. */
+    @Test
+    void aLossIsToldEvenIfAListenerFailedAtTheGrant() {
+        whileGranted = () -> {
+            throw new IllegalStateException("cannot start");
+        };
+        initiator.start();
+        assertThatThrownBy(initiator::stand).hasMessage("cannot start");
+
+        lead.lose();
+
+        assertThat(heard).containsExactly("revoked");
     }
 
     @Test

@@ -1,0 +1,29 @@
+package dev.synod.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+/** Are later grants and losses still reported after a listener has failed? */
+class SerialExecutorTest {
+
+    @Test
+    void tasksGoOnAfterAnError() {
+        var threads = new ArrayDeque<Runnable>();
+        var done = new ArrayList<String>();
+        var serial = new SerialExecutor(threads::add);
+        serial.execute(() -> {
+            throw new NoClassDefFoundError("a listener's class");
+        });
+        serial.execute(() -> done.add("queued"));
+
+        assertThatThrownBy(threads.remove()::run).isInstanceOf(NoClassDefFoundError.class);
+        serial.execute(() -> done.add("later"));
+        threads.forEach(Runnable::run);
+
+        assertThat(done).containsExactly("queued", "later");
+    }
+}
