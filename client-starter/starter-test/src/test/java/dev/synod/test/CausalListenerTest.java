@@ -199,6 +199,27 @@ class CausalListenerTest {
         }
     }
 
+    /** Code that catches an {@code InterruptedException} usually sets the flag again. */
+    @ParameterizedTest
+    @ValueSource(strings = {DATABASE, CLUSTER})
+    void aMethodThatLeavesItsThreadInterruptedGetsTheNextEvents(String cursor) {
+        try (var town = new Town(cursor)) {
+            var given = new ArrayList<Long>();
+            town.starts("one").meanwhile(event -> {
+                given.add(event.sequence());
+                if (given.size() == 2) {
+                    Thread.currentThread().interrupt();
+                    throw new IllegalStateException("interrupted");
+                }
+            });
+            town.publish(town.session("a"), 3);
+
+            town.advance(MINUTE);
+
+            assertThat(given).containsExactly(1L, 2L, 2L, 3L);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {DATABASE, CLUSTER})
     void anEventThatFailsForEverIsGivenUpWhereTheSettingsSay(String cursor) {

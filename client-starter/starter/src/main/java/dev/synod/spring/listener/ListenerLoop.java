@@ -139,10 +139,14 @@ final class ListenerLoop {
 
     /** Calls the method with the event's causal context, so that its own events and requests come after the event. */
     private void call(Event event) {
-        CausalContextHolder.with(event.stamp().context(), () -> {
-            dependencies.deliveries().deliver(reader, event, () -> listener.method().call(event, lead));
-            return true;
-        });
+        try {
+            CausalContextHolder.with(event.stamp().context(), () -> {
+                dependencies.deliveries().deliver(reader, event, () -> listener.method().call(event, lead));
+                return true;
+            });
+        } finally {
+            Thread.interrupted(); // if the method left the flag set, the next wait would end this loop
+        }
     }
 
     private long take() {
