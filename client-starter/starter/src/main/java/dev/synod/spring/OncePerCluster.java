@@ -15,9 +15,9 @@ import java.lang.annotation.Target;
  * {@code fixedRate}, they are the multiples of the rate since 1970, whatever the initial delay. {@code fixedDelay} has
  * no such times, so the application does not start with it.
  *
- * <p>It does not protect against work that is done twice: if a process dies or pauses in the middle of a run, another
- * one begins the run again. {@link Fenced} rejects late writes of the first one. And if no process works at a firing
- * time, nobody makes up for that firing.
+ * <p>It does not protect against work that is done twice: if a process dies, pauses or loses its session in the middle
+ * of a run, the run begins again, perhaps in the same process. {@link Fenced} rejects late writes of the first attempt.
+ * And if no process works at a firing time, nobody makes up for that firing.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

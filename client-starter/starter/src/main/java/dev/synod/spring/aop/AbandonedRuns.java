@@ -10,8 +10,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -23,11 +26,19 @@ import org.slf4j.LoggerFactory;
  * Takes over runs that other processes of the application have abandoned. The cluster reports each on the topic
  * {@code synod.runs}. One thread reads the topic; all processes try to claim the run, and one gets it. Runs that were
  * due more than an hour and more than two periods ago are ignored.
+ *
+ * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
+ * tried again whenever a run of its job ends, or the job is resumed.
  */
 public final class AbandonedRuns {
 
     static final String TOPIC = "synod.runs";
     static final String ABANDONED = "run.abandoned";
+
+    private static final String CLAIMED = "run.claimed";
+
+    /** After these events, a claim that has failed may succeed. */
+    private static final Set<String> FREEING = Set.of(ABANDONED, "run.finished", "job.resumed");
 
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
     private static final Duration POLL = Duration.ofSeconds(30);
@@ -75,9 +86,13 @@ public final class AbandonedRuns {
         }
     }
 
+    /** An abandoned run that has attempts left. */
+    private record Unclaimed(ScheduledRunGuard guard, Instant firing) {}
+
     /** Reads the topic from one start to the next stop. */
     private final class Reading implements Runnable {
 
+        private final Set<Unclaimed> unclaimed = new LinkedHashSet<>();
         private @Nullable Thread thread;
         private long sequence;
 
@@ -86,7 +101,7 @@ public final class AbandonedRuns {
             on(Thread.currentThread());
             try {
                 while (reading == this) {
-                    sequence = readAfter(sequence);
+                    sequence = readAfter(sequence, unclaimed);
                 }
             } catch (RuntimeException unreachable) {
                 if (reading == this) {
@@ -115,11 +130,13 @@ public final class AbandonedRuns {
         }
     }
 
-    private long readAfter(long sequence) {
+    private long readAfter(long sequence, Set<Unclaimed> unclaimed) {
         var read = sequence;
+        var freed = new HashSet<String>();
         try {
             for (var event : events.get().after(TOPIC, sequence, POLL)) {
-                consider(event);
+                note(event, unclaimed);
+                event.key().filter(job -> FREEING.contains(event.type())).ifPresent(freed::add);
                 read = event.sequence();
             }
         } catch (SynodException.Refused refused) {
@@ -127,6 +144,13 @@ public final class AbandonedRuns {
                 return oldestKept(refused, sequence);
             }
             throw refused;
+        }
+        unclaimed.removeIf(run -> !isRecent(run.guard(), run.firing()));
+        for (var run : unclaimed) {
+            if (freed.contains(run.guard().job().name())) {
+                free.acquireUninterruptibly();
+                rhythm.executor().execute(() -> takeOver(run.guard(), run.firing()));
+            }
         }
         return read;
     }
@@ -137,16 +161,23 @@ public final class AbandonedRuns {
                 : sequence + 1;
     }
 
-    private void consider(Event event) {
-        if (!event.type().equals(ABANDONED)) {
-            return;
+    private void note(Event event, Set<Unclaimed> unclaimed) {
+        var run = event.key()
+                .flatMap(advice.jobs()::job)
+                .flatMap(guard -> firing(event.data()).map(firing -> new Unclaimed(guard, firing)));
+        if (event.type().equals(CLAIMED)) {
+            run.ifPresent(unclaimed::remove);
+        } else if (event.type().equals(ABANDONED) && !wasLastAttempt(event.data())) {
+            run.ifPresent(unclaimed::add);
         }
-        var guard = event.key().flatMap(advice.jobs()::job);
-        var firing = firing(event.data());
-        if (guard.isPresent() && firing.isPresent() && isRecent(guard.get(), firing.get())) {
-            free.acquireUninterruptibly();
-            rhythm.executor().execute(() -> takeOver(guard.get(), firing.get()));
-        }
+    }
+
+    private static boolean wasLastAttempt(@Nullable Object run) {
+        return (run instanceof Run told && told.attempt() >= told.maxAttempts())
+                || (run instanceof Map<?, ?> json
+                        && json.get("attempt") instanceof Number attempt
+                        && json.get("maxAttempts") instanceof Number most
+                        && attempt.intValue() >= most.intValue());
     }
 
     private void takeOver(ScheduledRunGuard guard, Instant firing) {

@@ -7,6 +7,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.SynodException;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.CurrentLease;
@@ -59,6 +60,39 @@ class TakeOversTest {
         });
     }
 
+    /** A process that starts again claims the current firing first, for example. */
+    @Test
+    void aRunThatCouldNotBeTakenOverIsTriedAgainWhenAnotherRunOfItsJobEnds() {
+        with(() -> {
+            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
+            told.abandoned("nightly", now.minusSeconds(60));
+            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
+            cluster.obstacle = Optional.empty();
+
+            told.add("run.finished", "nightly", now, 1);
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+            assertThat(cluster.runs).containsOnlyKeys(now.minusSeconds(60));
+        });
+    }
+
+    @Test
+    void aRunThatWasClaimedAgainOrHasNoAttemptsLeftIsNotTriedAgain() {
+        with(() -> {
+            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
+            told.abandoned("nightly", now.minusSeconds(60));
+            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
+            cluster.obstacle = Optional.empty();
+
+            told.add("run.claimed", "nightly", now.minusSeconds(60), 2);
+            told.add("run.abandoned", "nightly", now.minusSeconds(60), 3);
+            told.abandoned("nightly", now);
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+            assertThat(cluster.runs).containsOnlyKeys(now);
+        });
+    }
+
     private void with(Runnable test) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
@@ -94,14 +128,18 @@ class TakeOversTest {
         private long sequence;
 
         void abandoned(String job, Instant firing) {
+            add("run.abandoned", job, firing, 1);
+        }
+
+        void add(String type, String job, Instant firing, int attempt) {
             sequence++;
             events.add(new Event(
                     "synod:" + sequence,
                     "synod.runs",
                     sequence,
-                    "run.abandoned",
+                    type,
                     Optional.of(job),
-                    Map.of("job", job, "firing", firing.toString()),
+                    Map.of("job", job, "firing", firing.toString(), "attempt", attempt, "maxAttempts", 3),
                     sequence,
                     List.of(),
                     new CausalStamp("synod", new LamportClock(1), VectorClock.EMPTY.tick("synod")),
