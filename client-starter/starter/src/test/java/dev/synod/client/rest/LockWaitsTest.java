@@ -223,7 +223,7 @@ class LockWaitsTest {
 
     /** Otherwise a frozen coordinator uses up a short TTL, and nobody notices if the preferred one freezes. */
     @Test
-    void aKeepAliveGoesToThePreferredCoordinatorWhereverRequestsWait() throws Exception {
+    void aKeepAliveGoesToThePreferredCoordinatorEvenIfRequestsWaitAtAnother() throws Exception {
         var first = new Coordinator();
         var second = new Coordinator();
         var client = client(first, second);

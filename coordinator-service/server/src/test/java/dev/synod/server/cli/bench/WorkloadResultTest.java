@@ -21,7 +21,7 @@ class WorkloadResultTest {
 
         assertThat(result.isMeasured()).isFalse();
         assertThat(result.row().split("\\s+")).containsExactly("locks", "0", "7", "-", "-", "-", "-", "-", "0", "1");
-        assertThat(result.json().get("steady").toString()).contains("millis={}");
+        assertThat(String.valueOf(result.json().get("steady"))).contains("millis={}");
         assertThat(Plots.of(List.of(result), 1)).doesNotContain("99 %");
     }
 
@@ -32,7 +32,7 @@ class WorkloadResultTest {
 
         assertThat(result.isMeasured()).isTrue();
         assertThat(result.row()).contains("1.00");
-        assertThat(result.json().get("steady").toString()).contains("max=1.0");
+        assertThat(String.valueOf(result.json().get("steady"))).contains("max=1.0");
         assertThat(Plots.of(List.of(result), 1)).contains("99 %");
     }
 }
