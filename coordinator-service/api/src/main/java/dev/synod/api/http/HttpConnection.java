@@ -311,7 +311,7 @@ public final class HttpConnection implements Closeable {
         } else if (fields.containsKey("content-length")) {
             copy(Integer.parseInt(fields.getOrDefault("content-length", "0")), body);
         } else if (status != 204 && status != 304) {
-            disconnect(); // the body ends with the connection; Synod always says how long it is
+            copyRest(body); // Synod always says how long a body is, but a proxy need not
         }
         if (fields.getOrDefault("connection", "").endsWith("close")) {
             disconnect();
@@ -326,6 +326,13 @@ public final class HttpConnection implements Closeable {
             copy(size, body);
             line(); // ends the chunk; the last one has no trailers, since the request allowed none
         } while (size > 0);
+    }
+
+    private void copyRest(ByteArrayOutputStream body) throws IOException {
+        while (hasMore()) {
+            copy(end - next, body);
+        }
+        disconnect();
     }
 
     private void copy(int size, ByteArrayOutputStream body) throws IOException {
@@ -350,17 +357,21 @@ public final class HttpConnection implements Closeable {
         return line.toString();
     }
 
-    /** Waits for more bytes if all are read. */
     private void fill() throws IOException {
+        if (!hasMore()) {
+            throw new EOFException("the connection was lost");
+        }
+    }
+
+    /** Waits for more bytes if all are read. Returns false if the server has closed the connection. */
+    private boolean hasMore() throws IOException {
         if (next == end) {
             next = 0;
             end = 0;
             socket.setSoTimeout(millisLeft());
             end = Math.max(0, socket.getInputStream().read(buffer));
-            if (end == 0) {
-                throw new EOFException("the connection was lost");
-            }
         }
+        return next < end;
     }
 
     /** Closes the connection for good. Any thread may call this, to end a request that waits. */

@@ -105,6 +105,17 @@ class HttpConnectionTest {
         assertThat(accepted).hasSize(1);
     }
 
+    /** Synod sends no such answer, but a proxy may. */
+    @Test
+    void aBodyWithoutALengthEndsWithTheConnection() throws IOException {
+        isHangingUp = true;
+        var large = "x".repeat(20_000);
+
+        assertAnswer(get("HTTP/1.0 200 OK\r\n\r\n" + large), 200, large);
+        assertAnswer(get("HTTP/1.0 200 OK\r\n\r\n"), 200, "");
+        assertThat(accepted).hasSize(2);
+    }
+
     /** The server of this test reads the body as the begin of the next request. */
     @Test
     void aBodyFollowsItsHeaderAndItsLengthIsInBytes() throws IOException {
