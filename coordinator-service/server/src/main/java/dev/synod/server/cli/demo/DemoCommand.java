@@ -156,8 +156,8 @@ public final class DemoCommand implements Callable<Integer> {
         var url = " --url " + cluster.node(1).url();
         out.println();
         out.println("The cluster keeps running. Try it in another terminal:");
-        out.println("    synod lock mine" + url + " -- sleep 60");
-        out.println("    synod why lock mine" + url);
+        out.println("    ./synod lock mine" + url + " -- sleep 60");
+        out.println("    ./synod why lock mine" + url);
         var hold = DemoOutput.withBody(cluster.node(1), "/v1/locks/mine/holds/me", Map.of("ttl", "1m"));
         out.println("    curl -X PUT " + hold);
         out.println("You may kill a node: the other two continue. Ctrl-C ends the demo.");
