@@ -26,6 +26,8 @@ record ApiRequest(
         Duration timeout,
         Duration patience) {
 
+    static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
+
     /** Whether the request changes nothing, so that it is safe to lose its answer. */
     boolean isRead() {
         return method.equals(HttpMethod.GET);
@@ -36,9 +38,8 @@ record ApiRequest(
         return !waitAtMost.isZero();
     }
 
-    /** Whether the request is sent again if no coordinator answers. A keep-alive is not. */
-    boolean isRetried() {
-        return !patience.isZero();
+    boolean isKeepAlive() {
+        return path.equals(KEEP_ALIVE);
     }
 
     /** The path with its variables, encoded. */

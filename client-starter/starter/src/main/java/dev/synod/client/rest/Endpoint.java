@@ -62,7 +62,7 @@ final class Endpoint {
      * @throws SynodException.UnknownOutcome if it may have been sent and no answer came
      */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
-        if (request.isRetried()) {
+        if (!request.isKeepAlive()) { // a keep-alive is not retried, and the session depends on it
             passBreaker();
         }
         try {

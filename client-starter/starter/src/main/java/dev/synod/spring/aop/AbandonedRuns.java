@@ -162,22 +162,17 @@ public final class AbandonedRuns {
     }
 
     private void note(Event event, Set<Unclaimed> unclaimed) {
-        var run = event.key()
-                .flatMap(advice.jobs()::job)
-                .flatMap(guard -> firing(event.data()).map(firing -> new Unclaimed(guard, firing)));
-        if (event.type().equals(CLAIMED)) {
-            run.ifPresent(unclaimed::remove);
-        } else if (event.type().equals(ABANDONED) && !wasLastAttempt(event.data())) {
-            run.ifPresent(unclaimed::add);
+        var guard = event.key().flatMap(advice.jobs()::job);
+        var attempt = Attempt.of(event.data());
+        if (guard.isEmpty() || attempt.isEmpty()) {
+            return;
         }
-    }
-
-    private static boolean wasLastAttempt(@Nullable Object run) {
-        return (run instanceof Run told && told.attempt() >= told.maxAttempts())
-                || (run instanceof Map<?, ?> json
-                        && json.get("attempt") instanceof Number attempt
-                        && json.get("maxAttempts") instanceof Number most
-                        && attempt.intValue() >= most.intValue());
+        var run = new Unclaimed(guard.get(), attempt.get().firing());
+        if (event.type().equals(CLAIMED)) {
+            unclaimed.remove(run);
+        } else if (event.type().equals(ABANDONED) && attempt.get().left() > 0) {
+            unclaimed.add(run);
+        }
     }
 
     private void takeOver(ScheduledRunGuard guard, Instant firing) {
@@ -196,18 +191,29 @@ public final class AbandonedRuns {
                 || age.compareTo(guard.job().firings().period(firing).multipliedBy(2)) <= 0;
     }
 
-    /** The event's data is a {@link Run} from an embedded cluster, and a map of JSON from a remote one. */
-    private static Optional<Instant> firing(@Nullable Object run) {
-        if (run instanceof Run told) {
-            return Optional.of(told.firing());
-        }
-        if (run instanceof Map<?, ?> json && json.get("firing") instanceof String text) {
-            try {
-                return Optional.of(Instant.parse(text));
-            } catch (DateTimeParseException e) {
-                return Optional.empty(); // a newer coordinator may use another format
+    /**
+     * The attempt of a run that an event tells of.
+     *
+     * @param left how many more attempts the run may have; 1 if the event does not say
+     */
+    private record Attempt(Instant firing, int left) {
+
+        /** The event's data is a {@link Run} from an embedded cluster, and a map of JSON from a remote one. */
+        static Optional<Attempt> of(@Nullable Object data) {
+            if (data instanceof Run run) {
+                return Optional.of(new Attempt(run.firing(), run.maxAttempts() - run.attempt()));
             }
+            if (data instanceof Map<?, ?> json && json.get("firing") instanceof String firing) {
+                int left = json.get("attempt") instanceof Number made && json.get("maxAttempts") instanceof Number most
+                        ? most.intValue() - made.intValue()
+                        : 1;
+                try {
+                    return Optional.of(new Attempt(Instant.parse(firing), left));
+                } catch (DateTimeParseException e) {
+                    return Optional.empty(); // a newer coordinator may use another format
+                }
+            }
+            return Optional.empty();
         }
-        return Optional.empty();
     }
 }

@@ -15,8 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the Synod client.
  *
  * @param mode Where the coordinator runs.
- * @param endpoints Comma-separated list of coordinators. A request goes to the one that answered last, then to the
- *     others.
+ * @param endpoints Comma-separated list of coordinators. Requests go to the first. If one does not answer, they
+ *     go to the next, and stay there.
  * @param process Name of this process in sessions. If not set: spring.application.name, the host name
  *     and the process id.
  * @param ttl How long the cluster keeps this process's session, and its locks and leads, without hearing from it.
