@@ -92,7 +92,10 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
         var path = "/v1/locks/{lock}/holds/{hold}";
-        return json.read(putAndWait(path, request, request.waitAtMost(), request::withWait, lock, hold), Hold.class);
+        var answer = endpoints.settle(
+                putRequest(path, request, wait(request.waitAtMost()), lock, hold),
+                left -> putRequest(path, request.withWait(left), left, lock, hold));
+        return json.read(answer, Hold.class);
     }
 
     @Override
@@ -103,7 +106,10 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
         var path = "/v1/holds/{hold}";
-        return json.read(putAndWait(path, request, request.waitAtMost(), request::withWait, hold), MultiHold.class);
+        var answer = endpoints.settle(
+                putRequest(path, request, wait(request.waitAtMost()), hold),
+                left -> putRequest(path, request.withWait(left), left, hold));
+        return json.read(answer, MultiHold.class);
     }
 
     @Override
@@ -194,6 +200,10 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         return json.read(get("/v1/events/{event}/relation/{other}", event, other), EventRelation.class).relation();
     }
 
+    private static Duration wait(Optional<String> text) {
+        return text.map(DurationText::parse).orElse(Duration.ZERO);
+    }
+
     private HttpAnswer get(String path, Object... variables) {
         return endpoints.settle(bare(HttpMethod.GET, path, Duration.ZERO, variables));
     }
@@ -211,14 +221,6 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private HttpAnswer put(String path, Object body, Object... variables) {
         return endpoints.settle(putRequest(path, body, Duration.ZERO, variables));
-    }
-
-    /** @param again returns the body for a retry, from what is left of the wait */
-    private HttpAnswer putAndWait(
-            String path, Object body, Optional<String> wait, Function<Duration, Object> again, Object... variables) {
-        return endpoints.settle(
-                putRequest(path, body, wait.map(DurationText::parse).orElse(Duration.ZERO), variables),
-                left -> putRequest(path, again.apply(left), left, variables));
     }
 
     private ApiRequest putRequest(String path, Object body, Duration wait, Object... variables) {
