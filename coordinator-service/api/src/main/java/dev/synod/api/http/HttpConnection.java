@@ -26,6 +26,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -161,12 +162,15 @@ public final class HttpConnection implements Closeable {
         void run() throws IOException;
     }
 
-    /** Ends the connection if the action takes longer. */
+    /** Ends the connection if the action takes longer, and then throws {@link SocketTimeoutException}. */
     private void within(int millis, Action action) throws IOException {
+        long by = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         var later = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS);
         var end = CompletableFuture.runAsync(this::disconnect, later);
         try {
             action.run();
+        } catch (IOException failed) {
+            throw System.nanoTime() - by < 0 ? failed : new SocketTimeoutException("no answer in time");
         } finally {
             end.cancel(false);
         }
@@ -247,7 +251,15 @@ public final class HttpConnection implements Closeable {
         parameters.setEndpointIdentificationAlgorithm("HTTPS"); // else any trusted certificate would do
         secured.setSSLParameters(parameters);
         socket = secured;
-        secured.startHandshake();
+        try {
+            secured.startHandshake();
+        } catch (SSLException failed) {
+            if (failed instanceof SSLHandshakeException || failed.getCause() instanceof IOException) {
+                throw failed;
+            }
+            throw new SSLException(
+                    "the TLS handshake failed: " + failed.getMessage() + ". If this port has no TLS, use http://");
+        }
     }
 
     /** A name service may take much longer than the connection itself, so another thread waits for it. */

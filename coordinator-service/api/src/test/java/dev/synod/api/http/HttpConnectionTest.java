@@ -8,6 +8,7 @@ import dev.synod.api.http.HttpConnection.Request;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -192,6 +193,42 @@ class HttpConnectionTest {
     @ValueSource(strings = {"SSH-2.0\r\n", "HTTP/1.1 abc\r\n", "HTTP/1.1 200 \r\nContent-Length: many\r\n\r\n"})
     void whatIsNoAnswerIsNotRepeated(String text) {
         assertThatThrownBy(() -> get(text)).hasMessage("something other than Synod answered");
+    }
+
+    /** Synod answers the first bytes of TLS at once, as a request that is not valid. */
+    @Test
+    void httpsOnAPortWithoutTlsNamesTheRemedy() throws IOException {
+        try (var plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            new Thread(() -> refuseOne(plain)).start();
+            var url = URI.create("https://127.0.0.1:" + plain.getLocalPort());
+            try (var secure = new HttpConnection(url, Optional.empty(), WITHIN)) {
+                assertThatThrownBy(() -> secure.send(new Request("GET", "/", Map.of(), ""), WITHIN))
+                        .isInstanceOf(HttpConnection.NotConnectedException.class)
+                        .hasMessageContaining("If this port has no TLS, use http://");
+            }
+        }
+    }
+
+    /** The system accepts connections for a frozen process. */
+    @Test
+    void aHandshakeWithoutAnAnswerIsATimeout() throws IOException {
+        try (var frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var url = URI.create("https://127.0.0.1:" + frozen.getLocalPort());
+            try (var secure = new HttpConnection(url, Optional.empty(), Duration.ofSeconds(1))) {
+                assertThatThrownBy(() -> secure.send(new Request("GET", "/", Map.of(), ""), WITHIN))
+                        .isInstanceOf(HttpConnection.NotConnectedException.class)
+                        .hasCauseInstanceOf(SocketTimeoutException.class);
+            }
+        }
+    }
+
+    private static void refuseOne(ServerSocket plain) {
+        try (var socket = plain.accept()) {
+            socket.getOutputStream().write("HTTP/1.1 400 \r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            socket.getInputStream().readAllBytes();
+        } catch (IOException gone) {
+            // The client has given up.
+        }
     }
 
     @Test

@@ -46,6 +46,12 @@ class MalformedHttpTest {
                 .doesNotContain("<html");
     }
 
+    /** A client that was given https:// by mistake sends no end of a header, and would wait for a long time. */
+    @Test
+    void isTheBeginningOfTls() throws IOException {
+        assertThat(answer("\026\003\001\002\000\001")).startsWith("HTTP/1.1 400");
+    }
+
     /** If it were decoded, the path would have one more part, and could name something else than its caller means. */
     @ParameterizedTest
     @ValueSource(

@@ -21,6 +21,9 @@ final class RequestFrame {
     /** The last chunk and perhaps trailers, or what is no chunk. */
     private static final Pattern END_OF_CHUNKS = Pattern.compile("\r?\n\r?\n|\\A[^0-9a-fA-F]");
 
+    /** The first byte of a client that speaks TLS (RFC 8446, section 5.1). No header will follow; Tomcat refuses it. */
+    private static final byte TLS_HANDSHAKE = 22;
+
     private static final int MOST_DIGITS = 9;
 
     /** Far fewer than Tomcat allows. */
@@ -63,7 +66,7 @@ final class RequestFrame {
 
     /** Whether to serve the request now. */
     boolean isReady() {
-        if (!buffer.hasRemaining()) {
+        if (!buffer.hasRemaining() || (buffer.position() > 0 && buffer.get(0) == TLS_HANDSHAKE)) {
             return true;
         }
         if (!isWhole || isExpecting) { // a client that sends Expect waits for an answer

@@ -21,6 +21,7 @@ class RequestFrameTest {
                 "GET /v1/locks HTTP/1.1\nHost: x\n\n",
                 "\r\nGET /v1/locks HTTP/1.1\r\nHost: x\r\n\r\n",
                 "nonsense\r\n\r\n",
+                "\026\003\001", // the beginning of TLS
                 PUT + "Content-Length: 2\r\n\r\n{}",
                 PUT + "content-length:2\r\n\r\n{}GET /next",
                 PUT + "Content-Length: many\r\n\r\n",
