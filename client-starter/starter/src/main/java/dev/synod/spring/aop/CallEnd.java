@@ -219,9 +219,12 @@ public final class CallEnd {
         return result;
     }
 
-    /** The dependent stage if the method's type allows it, or else the stage itself. */
+    /**
+     * A copy of the dependent stage if the method's type allows it, or else the stage itself. If the caller could
+     * complete the dependent stage, as {@code cancel} and {@code orTimeout} do, its action would never run.
+     */
     Object returned(CompletionStage<?> dependent, CompletionStage<?> stage) {
-        return type.isInstance(dependent) ? dependent : stage;
+        return type.isInstance(dependent) ? dependent.thenApply(value -> value) : stage;
     }
 
     private static void await(Future<?> future, BiConsumer<@Nullable Object, @Nullable Throwable> over) {

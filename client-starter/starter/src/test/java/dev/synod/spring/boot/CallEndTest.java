@@ -120,6 +120,32 @@ class CallEndTest {
         });
     }
 
+    /** The JDK skips the action of a dependent stage that is already complete. */
+    @ParameterizedTest
+    @EnumSource(names = {"COMPLETABLE_FUTURE", "COMPLETION_STAGE", "OBJECT"})
+    void itIsOverWhenItsWorkIsAlthoughTheCallerHasGivenUp(Returned returned) {
+        with((importer, advice) -> {
+            ((Future<?>) returned.call(importer)).cancel(true);
+            assertThat(cluster.held).as("the lock, while it works").containsKey("import");
+
+            importer.work().complete("imported");
+
+            AnnotationsTest.await(() -> cluster.held.isEmpty() && ended(advice) == 1);
+            assertThat(cluster.story).anyMatch(line -> line.startsWith("succeeded"));
+        });
+    }
+
+    @Test
+    void aResultIsPublishedAlthoughTheCallerHasGivenUp() {
+        with((importer, advice) -> {
+            importer.onlyPublished().completeExceptionally(new TimeoutException());
+
+            importer.work().complete("imported");
+
+            AnnotationsTest.await(() -> published.contains("imported"));
+        });
+    }
+
     /** As Spring's scheduler does when the application stops. */
     @Test
     void aRunThatIsCancelledHasNotSucceeded() {
@@ -258,6 +284,11 @@ class CallEndTest {
 
         @Guarded
         public CompletableFuture<String> completableFuture() {
+            return begin();
+        }
+
+        @CausalEvent(topic = "import")
+        public CompletableFuture<String> onlyPublished() {
             return begin();
         }
 
