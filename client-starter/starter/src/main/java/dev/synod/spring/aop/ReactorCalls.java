@@ -15,10 +15,13 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Operators;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
@@ -39,9 +42,10 @@ final class ReactorCalls {
             var transaction = CallerTransaction.of(context);
             // In a transaction, the next call shares the locks of this one, too.
             var locks = transaction.isPending() ? outer : new ConcurrentLinkedDeque<>(outer);
+            var commits = new InnerCommits(context);
             return Flux.usingWhen(
-                    ReactiveTransactionEnd.locks(outer)
-                            .map(own -> new Subscription(guard, call, watched, transaction, own.orElse(locks))),
+                    ReactiveTransactionEnd.locks(outer).map(own ->
+                            new Subscription(guard, call, watched, transaction, own.orElse(locks), commits)),
                     Subscription::run,
                     over -> over.end(over.inner.result()),
                     (over, failure) -> over.end(WorkResult.failed(failure)),
@@ -63,6 +67,7 @@ final class ReactorCalls {
         /** The locks of this subscription, and those of the subscriber, which it shares. */
         private final Deque<LockUse> locks;
 
+        private final InnerCommits commits;
         private volatile SkippedCall inner = SkippedCall.UNKNOWN;
         private @Nullable Lease lease;
         private boolean isOver;
@@ -73,21 +78,27 @@ final class ReactorCalls {
                 ProxyMethodInvocation invocation,
                 Optional<SkippedCall> watched,
                 CallerTransaction transaction,
-                Deque<LockUse> locks) {
+                Deque<LockUse> locks,
+                InnerCommits commits) {
             this.guard = guard;
             this.invocation = invocation;
             this.watched = watched;
             this.transaction = transaction;
             this.locks = locks;
+            this.commits = commits;
         }
 
         Flux<Object> run() {
             var entered = Mono.fromCallable(this::enter);
+            var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
             return onItsThread(entered)
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get()) : refused())
                     .doOnNext(value -> hasValue = true)
-                    .contextWrite(context ->
-                            context.put(Subscription.class, locks).put(CallerTransaction.class, transaction));
+                    .hide() // so that each element passes through onNext
+                    .transform(Operators.<Object, Object>lift((work, next) -> new Outside(next, locks, ofSubscriber)))
+                    .contextWrite(context -> context.put(Subscription.class, locks)
+                            .put(CallerTransaction.class, transaction)
+                            .put(InnerCommits.class, commits));
         }
 
         /** Asking Synod blocks, which is not allowed in the threads of an event loop. */
@@ -178,8 +189,44 @@ final class ReactorCalls {
             }
             return granted == null
                     ? Mono.empty()
-                    : ReactiveTransactionEnd.afterCompletion(status -> onItsThread(Mono.fromRunnable(
-                            () -> guard.leave(granted, result.after(status), transaction.end()))));
+                    : ReactiveTransactionEnd.afterCompletion(status -> commits.ended()
+                            .then(onItsThread(Mono.fromRunnable(
+                                    () -> guard.leave(granted, result.after(status), transaction.end())))));
+        }
+    }
+
+    /** Passes elements on without the locks of the work, which its thread has if it emits them while it subscribes. */
+    private record Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber)
+            implements CoreSubscriber<Object> {
+
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public void onNext(Object value) {
+            var ofThread = LockUse.ofThread();
+            LockUse.with(ofThread == ofWork ? ofSubscriber : ofThread, () -> {
+                next.onNext(value);
+                return value;
+            });
+        }
+
+        @Override
+        public Context currentContext() {
+            return next.currentContext();
+        }
+
+        @Override
+        public void onSubscribe(org.reactivestreams.Subscription subscription) {
+            next.onSubscribe(subscription);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            next.onError(failure);
+        }
+
+        @Override
+        public void onComplete() {
+            next.onComplete();
         }
     }
 }

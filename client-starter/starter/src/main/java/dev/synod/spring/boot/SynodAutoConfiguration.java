@@ -9,6 +9,7 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.AnnotationValidator;
+import dev.synod.spring.aop.InnerCommits;
 import dev.synod.spring.aop.JobRunner;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Clock;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -90,6 +92,15 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static DefaultPointcutAdvisor synodCausalEventAdvisor(SynodAdvisors advice) {
             return advice.causalEvent();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnBean(
+                type = "org.springframework.transaction.ReactiveTransactionManager",
+                name = "org.springframework.transaction.config.internalTransactionAdvisor")
+        static DefaultPointcutAdvisor synodInnerCommitsAdvisor() {
+            return InnerCommits.Advice.advisor();
         }
 
         @Bean

@@ -8,6 +8,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,8 @@ class ReactiveTransactionTest {
 
     /** What happened, in order: the database's steps, and the events. */
     private final List<String> story = new CopyOnWriteArrayList<>();
+
+    private final Database database = new Database(story);
 
     @Test
     void nothingOfARolledBackFluxIsPublished() {
@@ -141,6 +145,69 @@ class ReactiveTransactionTest {
         });
     }
 
+    /** A commit that has begun goes on. The next holder would read what it is about to overwrite. */
+    @Test
+    void aLockOutlastsTheCommitOfItsMethodAlthoughTheSubscriberCancels() {
+        with((shop, transaction) -> cancelInCommit(shop.lockedTransaction(Mono.just("done"))));
+    }
+
+    @Test
+    void aLockOutlastsTheCommitOfAMethodInsideItAlthoughTheSubscriberCancels() {
+        with((shop, transaction) -> cancelInCommit(shop.locked(shop.sellAll().last())));
+    }
+
+    private void cancelInCommit(Mono<String> call) throws Exception {
+        var commit = new CompletableFuture<Void>();
+        var isCommitting = new CompletableFuture<Void>();
+        database.commit = Mono.fromRunnable(() -> isCommitting.complete(null)).then(Mono.fromFuture(commit));
+        var subscription = call.subscribe();
+        isCommitting.get();
+
+        subscription.dispose();
+
+        assertThat(cluster.tryAcquire("shop", Duration.ofMillis(500))).as("during the commit").isEmpty();
+        commit.complete(null);
+        assertThat(cluster.tryAcquire("shop", Duration.ofSeconds(20))).as("after it").isPresent();
+        assertThat(story).contains("commit");
+    }
+
+    @Test
+    void aLockIsReleasedIfTheSubscriberCancelsBeforeTheCommit() {
+        with((shop, transaction) -> {
+            var isWorking = new CompletableFuture<Void>();
+            var work = Mono.<String>never().doOnSubscribe(begun -> isWorking.complete(null));
+            var subscription = shop.lockedTransaction(work).subscribe();
+            isWorking.get();
+
+            subscription.dispose();
+
+            assertThat(cluster.tryAcquire("shop", Duration.ofSeconds(20))).isPresent();
+            assertThat(story).doesNotContain("commit");
+        });
+    }
+
+    @Test
+    void aTransactionalMethodInTheCallersTransactionKeepsItsLockUntilThatEnds() {
+        with((shop, transaction) -> {
+            transaction.transactional(shop.lockedTransaction(Mono.just("done"))
+                            .doOnNext(value -> story.add("held " + cluster.isAnyHeld())))
+                    .block();
+
+            assertThat(story).containsExactly("begin", "held true", "commit");
+            assertThat(cluster.isAnyHeld()).isFalse();
+        });
+    }
+
+    /** If they shared it, calls that exclude each other would run side by side. */
+    @Test
+    void callsOfTheSubscriberDoNotShareTheLockOfAFlux() {
+        with((shop, transaction) -> {
+            var calls = shop.lockedStock().flatMap(item -> shop.locked(Mono.just(item)));
+
+            assertThatThrownBy(calls::blockFirst).isInstanceOf(LockUnavailableException.class);
+        });
+    }
+
     private interface Trial {
         void run(Shop shop, TransactionalOperator transaction) throws Exception;
     }
@@ -150,7 +217,7 @@ class ReactiveTransactionTest {
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
                 .withBean(Locks.class, () -> TransactionalLocks.of(cluster))
                 .withBean(Events.class, () -> new Told(story))
-                .withBean(ReactiveTransactionManager.class, () -> new Database(story))
+                .withBean(ReactiveTransactionManager.class, () -> database)
                 .withBean(Shop.class)
                 .withUserConfiguration(Managed.class)
                 .withConfiguration(AutoConfigurations.of(
@@ -169,6 +236,9 @@ class ReactiveTransactionTest {
         private static final long serialVersionUID = 1;
 
         private final transient List<String> story;
+
+        /** What a commit waits for. */
+        private transient volatile Mono<Void> commit = Mono.empty();
 
         Database(List<String> story) {
             this.story = story;
@@ -196,7 +266,7 @@ class ReactiveTransactionTest {
         @Override
         protected Mono<Void> doCommit(
                 TransactionSynchronizationManager manager, GenericReactiveTransaction transaction) {
-            return Mono.fromRunnable(() -> story.add("commit"));
+            return commit.then(Mono.fromRunnable(() -> story.add("commit")));
         }
 
         @Override
@@ -260,6 +330,17 @@ class ReactiveTransactionTest {
         @DistributedLock(name = "shop", waitAtMost = "10ms")
         public Mono<String> locked(Mono<String> work) {
             return work;
+        }
+
+        @DistributedLock(name = "shop", waitAtMost = "10ms")
+        @Transactional
+        public Mono<String> lockedTransaction(Mono<String> work) {
+            return work;
+        }
+
+        @DistributedLock(name = "shop", waitAtMost = "10ms")
+        public Flux<String> lockedStock() {
+            return Flux.just("one").concatWith(Mono.never());
         }
 
         @DistributedLock(name = "shop", waitAtMost = "10ms")
