@@ -10,8 +10,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * due more than an hour and more than two periods ago are ignored.
  *
  * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
- * tried again whenever a run of its job ends, or the job is resumed.
+ * tried again whenever a run of its job ends, or the job is resumed. It is also tried after a second, and then less and
+ * less often: this process may have had no session, and no event tells when it has one again.
  */
 public final class AbandonedRuns {
 
@@ -43,6 +46,7 @@ public final class AbandonedRuns {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
     private static final Duration OLD = Duration.ofHours(1);
     private static final int AT_ONCE = 4;
 
@@ -89,10 +93,38 @@ public final class AbandonedRuns {
     /** An abandoned run that has attempts left. */
     private record Unclaimed(ScheduledRunGuard guard, Instant firing) {}
 
+    /** When to try all unclaimed runs again. */
+    private final class Backoff {
+
+        private Duration pause = PAUSE;
+        private long since;
+
+        void restart() {
+            pause = PAUSE;
+            since = rhythm.timers().nanos();
+        }
+
+        /** Whether the pause is over. Then one begins that is twice as long. */
+        boolean isDue() {
+            long now = rhythm.timers().nanos();
+            if (now - since < pause.toNanos()) {
+                return false;
+            }
+            since = now;
+            pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+            return true;
+        }
+
+        Duration pollTime() {
+            return Collections.min(List.of(pause, POLL));
+        }
+    }
+
     /** Reads the topic from one start to the next stop. */
     private final class Reading implements Runnable {
 
         private final Set<Unclaimed> unclaimed = new LinkedHashSet<>();
+        private final Backoff backoff = new Backoff();
         private @Nullable Thread thread;
         private long sequence;
 
@@ -101,7 +133,7 @@ public final class AbandonedRuns {
             on(Thread.currentThread());
             try {
                 while (reading == this) {
-                    sequence = readAfter(sequence, unclaimed);
+                    sequence = readAfter(sequence, unclaimed, backoff);
                 }
             } catch (RuntimeException unreachable) {
                 if (reading == this) {
@@ -130,12 +162,15 @@ public final class AbandonedRuns {
         }
     }
 
-    private long readAfter(long sequence, Set<Unclaimed> unclaimed) {
+    private long readAfter(long sequence, Set<Unclaimed> unclaimed, Backoff backoff) {
         var read = sequence;
         var freed = new HashSet<String>();
         try {
-            for (var event : events.get().after(TOPIC, sequence, POLL)) {
+            for (var event : events.get().after(TOPIC, sequence, unclaimed.isEmpty() ? POLL : backoff.pollTime())) {
                 note(event, unclaimed);
+                if (event.type().equals(ABANDONED)) {
+                    backoff.restart();
+                }
                 event.key().filter(job -> FREEING.contains(event.type())).ifPresent(freed::add);
                 read = event.sequence();
             }
@@ -146,8 +181,9 @@ public final class AbandonedRuns {
             throw refused;
         }
         unclaimed.removeIf(run -> !isRecent(run.guard(), run.firing()));
+        boolean isDue = backoff.isDue();
         for (var run : unclaimed) {
-            if (freed.contains(run.guard().job().name())) {
+            if (isDue || freed.contains(run.guard().job().name())) {
                 free.acquireUninterruptibly();
                 rhythm.executor().execute(() -> takeOver(run.guard(), run.firing()));
             }

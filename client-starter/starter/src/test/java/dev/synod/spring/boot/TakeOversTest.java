@@ -8,6 +8,7 @@ import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.SynodException;
+import dev.synod.client.Timers;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.CurrentLease;
@@ -21,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -34,6 +36,7 @@ class TakeOversTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private final Told told = new Told();
+    private final StoppedTimers timers = new StoppedTimers();
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
     @Test
@@ -76,6 +79,22 @@ class TakeOversTest {
         });
     }
 
+    /** As in the only process of an application, which reads of its own run before it has a new session. */
+    @Test
+    void aRunThatCouldNotBeTakenOverIsTriedAgainAfterAWhile() {
+        with(() -> {
+            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
+            told.abandoned("nightly", now);
+            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
+            cluster.obstacle = Optional.empty();
+
+            timers.nanos.addAndGet(Duration.ofSeconds(2).toNanos());
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+            assertThat(cluster.story).containsExactly("refused nightly", "claimed nightly", "succeeded nightly");
+        });
+    }
+
     @Test
     void aRunThatWasClaimedAgainOrHasNoAttemptsLeftIsNotTriedAgain() {
         with(() -> {
@@ -97,6 +116,7 @@ class TakeOversTest {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
                 .withBean(FakeCluster.class, () -> cluster)
+                .withBean(Timers.class, () -> timers)
                 .withBean(Events.class, () -> told)
                 .withBean(Jobs.class, () -> new Jobs(calls))
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
@@ -104,6 +124,22 @@ class TakeOversTest {
                     context.getBean(AbandonedRuns.class).start();
                     test.run();
                 });
+    }
+
+    /** Time passes only if a test says so, and no task is ever due. */
+    private static final class StoppedTimers implements Timers {
+
+        private final AtomicLong nanos = new AtomicLong();
+
+        @Override
+        public long nanos() {
+            return nanos.get();
+        }
+
+        @Override
+        public Timer after(Duration delay, Runnable task) {
+            return () -> {};
+        }
     }
 
     static class Jobs {
