@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** One coordinator, with a circuit breaker of its own: if one coordinator does not answer, the others may. */
 final class Endpoint {
@@ -108,8 +110,19 @@ final class Endpoint {
      * request's token.
      */
     SynodException.UnknownOutcome foreign(HttpAnswer answer) {
+        boolean mayNeedTls = answer.status() == 400 && address.getScheme().equalsIgnoreCase("http");
         return new SynodException.UnknownOutcome(address + " answered with status " + answer.status()
-                + ", but not as Synod does: look for a proxy that answers itself or removes the header Synod-Position");
+                + ", but not as Synod does: look for a proxy that answers itself or removes the header Synod-Position"
+                + (mayNeedTls ? ". If this port has TLS, use https://" : ""));
+    }
+
+    /** What to add to a failure to connect. Nothing was sent, so its message cannot quote a token. */
+    private static String tlsReason(IOException failure) {
+        if (failure instanceof SSLHandshakeException) {
+            return ": the TLS handshake failed: " + failure.getMessage()
+                    + ". Check synod.client.ssl-bundle, and that the node's certificate names this host";
+        }
+        return failure instanceof SSLException ? ": " + failure.getMessage() : "";
     }
 
     /** The breaker logs the exceptions, so they must not contain secrets. */
@@ -118,7 +131,8 @@ final class Endpoint {
             return exchange(request, context);
         } catch (NotConnectedException failed) {
             noteTimeout(failed.reason(), request);
-            throw new SynodException.Unavailable("cannot connect to " + address, failed.reason());
+            throw new SynodException.Unavailable(
+                    "cannot connect to " + address + tlsReason(failed.reason()), failed.reason());
         } catch (IOException failed) {
             noteTimeout(failed, request);
             // Without the cause: it may quote the answer, and a proxy or a wrong server may send back the token.

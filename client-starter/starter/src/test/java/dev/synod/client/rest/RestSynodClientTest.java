@@ -2,6 +2,7 @@ package dev.synod.client.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -208,6 +210,41 @@ class RestSynodClientTest {
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(() -> client(Duration.ofMillis(100)).isCurrent("ledger", 7))
                 .isInstanceOf(SynodException.Unavailable.class);
+    }
+
+    /** That is how a node with TLS answers a plain request. */
+    @Test
+    void aForeignBadRequestSuggestsHttps() {
+        script.addAll(Collections.nCopies(50, Reply.foreign(400, "")));
+
+        assertThatThrownBy(() -> client(Duration.ofMillis(100)).release("ledger", "h"))
+                .hasMessageContaining("If this port has TLS, use https://");
+    }
+
+    @Test
+    void aFailureOfTlsIsNamedWithARemedy() throws IOException {
+        String handshakeFailure = "\025\003\003\000\002\002\050"; // an alert: RFC 8446, section 6
+
+        assertThat(failureOfTls(handshakeFailure)).contains("handshake_failure").contains("synod.client.ssl-bundle");
+        assertThat(failureOfTls("HTTP/1.1 400 \r\n\r\n")).contains("use http://").doesNotContain("ssl-bundle");
+    }
+
+    private static String failureOfTls(String answer) throws IOException {
+        try (var port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            new Thread(() -> answerOnce(port, answer)).start();
+            var settings = RestSettings.of(List.of(URI.create("https://127.0.0.1:" + port.getLocalPort())));
+            var client = new RestSynodClient(settings.withPatience(Duration.ZERO));
+            return String.valueOf(catchThrowable(() -> client.isCurrent("ledger", 7)).getMessage());
+        }
+    }
+
+    private static void answerOnce(ServerSocket port, String answer) {
+        try (var socket = port.accept()) {
+            socket.getOutputStream().write(answer.getBytes(StandardCharsets.ISO_8859_1));
+            socket.getInputStream().readAllBytes();
+        } catch (IOException gone) {
+            // The client has given up.
+        }
     }
 
     /** The first request may have been granted: nobody may take the second's 401 for a no to both. */
