@@ -55,7 +55,7 @@ final class SerialExecutor implements Executor {
         return () -> {
             try {
                 listener.run();
-            } catch (RuntimeException e) {
+            } catch (Exception e) { // Kotlin throws checked exceptions too
                 LOG.log(Level.WARNING, "a listener failed", e);
             }
         };

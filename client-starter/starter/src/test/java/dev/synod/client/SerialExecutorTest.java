@@ -3,6 +3,7 @@ package dev.synod.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
@@ -25,5 +26,21 @@ class SerialExecutorTest {
         threads.forEach(Runnable::run);
 
         assertThat(done).containsExactly("queued", "later");
+    }
+
+    @Test
+    void tasksGoOnAfterACheckedException() {
+        var done = new ArrayList<String>();
+        var serial = new SerialExecutor(Runnable::run);
+
+        serial.execute(() -> throwAsKotlinDoes(new IOException("no file")));
+        serial.execute(() -> done.add("later"));
+
+        assertThat(done).containsExactly("later");
+    }
+
+    @SuppressWarnings("unchecked") // so that the compiler does not see a checked exception
+    private static <E extends Exception> void throwAsKotlinDoes(Exception checked) throws E {
+        throw (E) checked;
     }
 }

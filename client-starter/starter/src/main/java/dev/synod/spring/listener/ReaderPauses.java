@@ -3,6 +3,7 @@ package dev.synod.spring.listener;
 import dev.synod.client.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ final class ReaderPauses {
         }
     }
 
-    /** Waits for the delay, or until the reader is to stop. */
+    /** Waits for the delay, until the reader is to stop, or until the application interrupts it. */
     void pause(Duration delay) {
         var over = new CompletableFuture<Void>();
         synchronized (this) {
@@ -50,6 +51,10 @@ final class ReaderPauses {
         var timer = timers.after(delay, () -> over.complete(null));
         try {
             timers.await(over);
+        } catch (CompletionException failed) {
+            if (!Thread.interrupted()) { // an interrupt was meant for a call that has returned
+                throw failed;
+            }
         } finally {
             timer.cancel();
         }
