@@ -49,7 +49,9 @@ final class KafkaFactoryCustomizer implements BeanPostProcessor {
         var key = ProducerConfig.INTERCEPTOR_CLASSES_CONFIG;
         var theirs = producers.getConfigurationProperties().getOrDefault(key, List.of());
         var all = new ArrayList<Object>((List<?>) ConfigDef.parseType(key, theirs, ConfigDef.Type.LIST));
-        all.add(ContextProducerInterceptor.class);
+        if (!all.contains(ContextProducerInterceptor.class)) { // a copy of another factory has it
+            all.add(ContextProducerInterceptor.class);
+        }
         producers.updateConfigs(Map.of(key, all, ContextProducerInterceptor.HEADER, header.getObject()));
     }
 

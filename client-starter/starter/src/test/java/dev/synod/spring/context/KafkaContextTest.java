@@ -23,6 +23,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -81,6 +82,15 @@ class KafkaContextTest {
     /** What somebody of the shop knew when it came to this. */
     private void assertKnew(String where, CausalContext known) throws InterruptedException {
         assertThat(shop.knew.poll(20, TimeUnit.SECONDS)).isEqualTo(Map.entry(where, known));
+    }
+
+    @Test
+    void aCopyOfTheProducerFactoryHasEachInterceptorOnce(ApplicationContext context) {
+        var copy = kafka.getProducerFactory().copyWithConfigurationOverride(Map.of("acks", "1"));
+
+        context.getAutowireCapableBeanFactory().initializeBean(copy, "copy");
+
+        assertThat((List<?>) copy.getConfigurationProperties().get("interceptor.classes")).hasSize(2);
     }
 
     /** Both are polled at once. */
