@@ -83,11 +83,11 @@ final class ScheduledRunGuard implements LeaseSource {
 
     /**
      * Claims a firing that another process has abandoned, and runs it if the claim succeeds. Calls the bean's proxy, so
-     * the method's other annotations apply.
+     * the method's other annotations apply. Does nothing if the firing still waits for a call.
      */
     void takeOver(Instant firing) {
         var target = bean;
-        if (target == null) {
+        if (target == null || ordered.stream().anyMatch(run -> run.firing().equals(firing))) {
             return;
         }
         try {

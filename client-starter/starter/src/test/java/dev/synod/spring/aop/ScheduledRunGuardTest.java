@@ -1,0 +1,45 @@
+package dev.synod.spring.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.annotation.Async;
+
+class ScheduledRunGuardTest {
+
+    /** Each would later take the place of a scheduled firing. */
+    @Test
+    void aTakeOverIsNotQueuedAgainWhileNoCallHasClaimedIt() throws Exception {
+        var job = new Skipped();
+        var guard = new ScheduledRunGuard(
+                new ScheduledRunGuard.Job("nightly", new Schedule.ByHand(), 3, false),
+                Skipped.class.getMethod("nightly"),
+                new ScheduledRunGuard.Context(
+                        () -> {
+                            throw new AssertionError("nothing is claimed");
+                        },
+                        Clock.systemUTC(),
+                        new RunningCalls()));
+        guard.calledOn(job);
+
+        guard.takeOver(Instant.EPOCH);
+        guard.takeOver(Instant.EPOCH);
+        assertThat(job.calls).isEqualTo(1);
+
+        guard.takeOver(Instant.EPOCH.plusSeconds(60));
+        assertThat(job.calls).isEqualTo(2);
+    }
+
+    /** Its calls never reach the guard, as if another annotation had skipped them. */
+    static final class Skipped {
+
+        private int calls;
+
+        @Async
+        public void nightly() {
+            calls++;
+        }
+    }
+}
