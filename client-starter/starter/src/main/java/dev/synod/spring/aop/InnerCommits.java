@@ -1,14 +1,12 @@
 package dev.synod.spring.aop;
 
-import dev.synod.spring.transaction.ReactiveTransactionEnd;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.support.ComposablePointcut;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -41,61 +39,61 @@ public final class InnerCommits {
                 CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new)), true));
     }
 
-    private void add(CompletableFuture<Void> end) {
+    void add(CompletableFuture<Void> end) {
         pending.add(end);
         var unused = end.thenRun(() -> pending.remove(end));
         outer.ifPresent(around -> around.add(end));
     }
 
-    /** Adds the transaction of the work when the work is done. If it is cancelled before, Spring rolls it back. */
-    private Flux<Object> watch(Publisher<?> work) {
-        var end = new CompletableFuture<Void>();
-        var added = ReactiveTransactionEnd.afterCompletion(status -> Mono.fromRunnable(() -> end.complete(null)))
-                .doFirst(() -> add(end))
-                .then(Mono.empty());
-        return Flux.<Object>from(work)
-                .onErrorResume(failure -> added.then(Mono.error(failure))) // some exceptions let it commit
-                .concatWith(added)
-                .doOnCancel(() -> end.complete(null));
-    }
+    /** Tell subscriptions of the {@code @Transactional} methods inside them. Need Spring's transactions too. */
+    public static final class Advisors {
 
-    /** Tells subscriptions of the {@code @Transactional} methods inside them. Needs Spring's transactions too. */
-    public static final class Advice implements MethodInterceptor {
+        private Advisors() {}
 
-        private Advice() {}
+        /** Just outside the transaction's advisor: it sees when the transaction has ended. */
+        public static DefaultPointcutAdvisor aroundTransaction() {
+            return advisor(Ordered.LOWEST_PRECEDENCE - 1, (context, transaction) ->
+                    new WatchedTransaction(context.get(InnerCommits.class)).around(transaction));
+        }
 
         /** At the same order as the transaction's advisor: define it after that one, so that it is inside. */
-        public static DefaultPointcutAdvisor advisor() {
+        public static DefaultPointcutAdvisor insideTransaction() {
+            return advisor(Ordered.LOWEST_PRECEDENCE, (context, work) ->
+                    context.<WatchedTransaction>getOrEmpty(WatchedTransaction.class)
+                            .map(transaction -> transaction.inside(work))
+                            .orElseGet(() -> Flux.from(work)));
+        }
+
+        /** Its advice does nothing in a subscription that has no lease. */
+        private static DefaultPointcutAdvisor advisor(
+                int order, BiFunction<ContextView, Publisher<?>, Flux<Object>> watch) {
+            MethodInterceptor advice = invocation -> {
+                var result = invocation.proceed();
+                if (result instanceof Mono<?> one) {
+                    return Mono.deferContextual(context ->
+                            context.hasKey(InnerCommits.class) ? watch.apply(context, one).singleOrEmpty() : one);
+                }
+                if (result instanceof Flux<?> many) {
+                    return Flux.deferContextual(context ->
+                            context.hasKey(InnerCommits.class) ? watch.apply(context, many) : Flux.<Object>from(many));
+                }
+                return result;
+            };
             var transactional = new BeanFactoryTransactionAttributeSourceAdvisor();
             transactional.setTransactionAttributeSource(new AnnotationTransactionAttributeSource(false));
             var pointcut = new ComposablePointcut(new ReactiveMethods()).intersection(transactional.getPointcut());
-            var advisor = new DefaultPointcutAdvisor(pointcut, new Advice());
-            advisor.setOrder(Ordered.LOWEST_PRECEDENCE);
+            var advisor = new DefaultPointcutAdvisor(pointcut, advice);
+            advisor.setOrder(order);
             return advisor;
-        }
-
-        @Override
-        public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-            var result = invocation.proceed();
-            if (result instanceof Mono<?> work) {
-                return Mono.deferContextual(context -> watched(context, work).map(Flux::singleOrEmpty)
-                        .orElseGet(() -> Mono.from(work)));
-            }
-            return result instanceof Flux<?> work
-                    ? Flux.deferContextual(context -> watched(context, work).orElseGet(() -> Flux.from(work)))
-                    : result;
-        }
-
-        private static Optional<Flux<Object>> watched(ContextView context, Publisher<?> work) {
-            return context.<InnerCommits>getOrEmpty(InnerCommits.class).map(commits -> commits.watch(work));
         }
     }
 
+    /** The methods that may return any {@code Mono} or any {@code Flux} in place of their own. */
     private static final class ReactiveMethods extends StaticMethodMatcher {
 
         @Override
         public boolean matches(Method method, Class<?> target) {
-            return Publisher.class.isAssignableFrom(method.getReturnType())
+            return Set.of(Mono.class, Flux.class, Publisher.class).contains(method.getReturnType())
                     || KotlinDetector.isSuspendingFunction(method);
         }
     }

@@ -200,13 +200,19 @@ final class ReactorCalls {
             implements CoreSubscriber<Object> {
 
         @Override
-        @SuppressWarnings("ReferenceEquality")
         public void onNext(Object value) {
             var ofThread = LockUse.ofThread();
-            LockUse.with(ofThread == ofWork ? ofSubscriber : ofThread, () -> {
+            LockUse.with(isOfWork(ofThread) ? ofSubscriber : ofThread, () -> {
                 next.onNext(value);
                 return value;
             });
+        }
+
+        /** A subscription inside the work has a copy of its locks. */
+        @SuppressWarnings("ReferenceEquality")
+        private boolean isOfWork(Deque<LockUse> locks) {
+            return locks == ofWork
+                    || locks.stream().anyMatch(use -> ofWork.contains(use) && !ofSubscriber.contains(use));
         }
 
         @Override

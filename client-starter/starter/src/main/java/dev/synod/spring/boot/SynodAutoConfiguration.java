@@ -99,8 +99,17 @@ public final class SynodAutoConfiguration {
         @ConditionalOnBean(
                 type = "org.springframework.transaction.ReactiveTransactionManager",
                 name = "org.springframework.transaction.config.internalTransactionAdvisor")
-        static DefaultPointcutAdvisor synodInnerCommitsAdvisor() {
-            return InnerCommits.Advice.advisor();
+        static DefaultPointcutAdvisor synodAroundTransactionAdvisor() {
+            return InnerCommits.Advisors.aroundTransaction();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnBean(
+                type = "org.springframework.transaction.ReactiveTransactionManager",
+                name = "org.springframework.transaction.config.internalTransactionAdvisor")
+        static DefaultPointcutAdvisor synodInsideTransactionAdvisor() {
+            return InnerCommits.Advisors.insideTransaction();
         }
 
         @Bean

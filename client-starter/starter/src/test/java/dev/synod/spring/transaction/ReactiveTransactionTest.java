@@ -14,6 +14,7 @@ import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,14 +32,18 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.SimpleTransactionStatus;
+import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -198,6 +204,49 @@ class ReactiveTransactionTest {
         });
     }
 
+    /** Spring then tells no synchronization that the transaction has ended. */
+    @Test
+    void aLockIsReleasedIfItsCommitFailsWithACheckedException() {
+        with((shop, transaction) -> {
+            database.commit = Mono.error(new IOException("the connection is lost"));
+
+            assertThatThrownBy(() -> shop.lockedTransaction(Mono.just("done")).block(Duration.ofSeconds(20)))
+                    .hasCauseInstanceOf(IOException.class);
+            assertThat(cluster.isAnyHeld()).isFalse();
+        });
+    }
+
+    @Test
+    void aLockIsReleasedIfItsCommitFailsAfterTheSubscriberHasCancelled() {
+        with((shop, transaction) -> {
+            var commit = new CompletableFuture<Void>();
+            var isCommitting = new CompletableFuture<Void>();
+            database.commit = Mono.fromRunnable(() -> isCommitting.complete(null)).then(Mono.fromFuture(commit));
+            var subscription = shop.lockedTransaction(Mono.just("done")).subscribe();
+            isCommitting.get();
+
+            subscription.dispose();
+            commit.completeExceptionally(new IOException("the connection is lost"));
+
+            assertThat(cluster.tryAcquire("shop", Duration.ofSeconds(20))).isPresent();
+        });
+    }
+
+    @Test
+    void aTransactionalMethodMayReturnASubclassOfFlux() {
+        with((shop, transaction) ->
+                assertThat(shop.offers().autoConnect().blockFirst()).isEqualTo("one"));
+    }
+
+    @Test
+    void callsOfTheSubscriberDoNotShareTheLockOfAFluxWithALockedFluxInside() {
+        with((shop, transaction) -> {
+            var calls = shop.lockedFlux(shop.lockedStock()).flatMap(item -> shop.locked(Mono.just(item)));
+
+            assertThatThrownBy(calls::blockFirst).isInstanceOf(LockUnavailableException.class);
+        });
+    }
+
     /** If they shared it, calls that exclude each other would run side by side. */
     @Test
     void callsOfTheSubscriberDoNotShareTheLockOfAFlux() {
@@ -217,7 +266,8 @@ class ReactiveTransactionTest {
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
                 .withBean(Locks.class, () -> TransactionalLocks.of(cluster))
                 .withBean(Events.class, () -> new Told(story))
-                .withBean(ReactiveTransactionManager.class, () -> database)
+                .withBean(ReactiveTransactionManager.class, () -> database, bean -> bean.setPrimary(true))
+                .withBean("blocking", PlatformTransactionManager.class, Blocking::new)
                 .withBean(Shop.class)
                 .withUserConfiguration(Managed.class)
                 .withConfiguration(AutoConfigurations.of(
@@ -281,6 +331,21 @@ class ReactiveTransactionTest {
         }
     }
 
+    /** An application may have both kinds. */
+    private static final class Blocking implements PlatformTransactionManager {
+
+        @Override
+        public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
+            return new SimpleTransactionStatus();
+        }
+
+        @Override
+        public void commit(TransactionStatus status) {}
+
+        @Override
+        public void rollback(TransactionStatus status) {}
+    }
+
     private record Told(List<String> story) implements Events {
 
         @Override
@@ -335,6 +400,16 @@ class ReactiveTransactionTest {
         @DistributedLock(name = "shop", waitAtMost = "10ms")
         @Transactional
         public Mono<String> lockedTransaction(Mono<String> work) {
+            return work;
+        }
+
+        @Transactional("blocking")
+        public ConnectableFlux<String> offers() {
+            return Flux.just("one").publish();
+        }
+
+        @DistributedLock(name = "shop", waitAtMost = "10ms")
+        public Flux<String> lockedFlux(Flux<String> work) {
             return work;
         }
 
