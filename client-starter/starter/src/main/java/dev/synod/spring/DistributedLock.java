@@ -26,10 +26,10 @@ import org.springframework.core.annotation.AliasFor;
  * {@code Connection.setAutoCommit(false)}, are not seen.
  *
  * <p>If a subscriber cancels while a {@code @Transactional} method inside the call commits, the lock is held until that
- * commit has ended. That method must return a {@code Mono} or a {@code Flux}, or be a suspending function.
- * Transactions that a {@code TransactionalOperator} or a Spring Data repository begins inside the call are not seen, so
- * put {@code @Transactional} on the locked method. In one reactive transaction, make the first calls for the same lock
- * one after the other: with {@code zip}, one of them waits for the other's transaction and fails.
+ * commit has ended. That method must return a {@code Mono}, a {@code Flux} or Kotlin's {@code Flow}, or be a suspending
+ * function. Transactions that a {@code TransactionalOperator} or a Spring Data repository begins inside the call are
+ * not seen, so put {@code @Transactional} on the locked method. In one reactive transaction, make the first calls for
+ * the same lock one after the other: with {@code zip}, one of them waits for the other's transaction and fails.
  *
  * <p>It does not protect against a holder that pauses for longer than its session's TTL. It may wake up and write when
  * another process already has the lock. {@link Fenced} rejects such a write to the database. Other systems have to

@@ -13,6 +13,7 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcher;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import reactor.core.publisher.Flux;
@@ -73,11 +74,14 @@ public final class InnerCommits {
                     return Mono.deferContextual(context ->
                             context.hasKey(InnerCommits.class) ? watch.apply(context, one).singleOrEmpty() : one);
                 }
-                if (result instanceof Flux<?> many) {
-                    return Flux.deferContextual(context ->
-                            context.hasKey(InnerCommits.class) ? watch.apply(context, many) : Flux.<Object>from(many));
+                var type = result instanceof Flux ? Flux.class : invocation.getMethod().getReturnType();
+                var adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(type);
+                if (result == null || adapter == null) {
+                    return result;
                 }
-                return result;
+                Publisher<Object> many = adapter.toPublisher(result);
+                return adapter.fromPublisher(Flux.deferContextual(
+                        context -> context.hasKey(InnerCommits.class) ? watch.apply(context, many) : many));
             };
             var transactional = new BeanFactoryTransactionAttributeSourceAdvisor();
             transactional.setTransactionAttributeSource(new AnnotationTransactionAttributeSource(false));
@@ -88,12 +92,13 @@ public final class InnerCommits {
         }
     }
 
-    /** The methods that may return any {@code Mono} or any {@code Flux} in place of their own. */
+    /** The methods whose result carries Reactor's context, and may be replaced: a subclass of Flux may not. */
     private static final class ReactiveMethods extends StaticMethodMatcher {
 
         @Override
         public boolean matches(Method method, Class<?> target) {
             return Set.of(Mono.class, Flux.class, Publisher.class).contains(method.getReturnType())
+                    || method.getReturnType().getName().equals("kotlinx.coroutines.flow.Flow")
                     || KotlinDetector.isSuspendingFunction(method);
         }
     }
