@@ -2,9 +2,10 @@ package dev.synod.spring.aop;
 
 import java.lang.reflect.Method;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.reactivestreams.Publisher;
@@ -27,7 +28,7 @@ import reactor.util.context.ContextView;
 public final class InnerCommits {
 
     private final Optional<InnerCommits> outer;
-    private final Set<CompletableFuture<Void>> pending = ConcurrentHashMap.newKeySet();
+    private final Queue<CompletableFuture<Void>> pending = new ConcurrentLinkedQueue<>();
 
     /** @param context the subscriber's, which may belong to another subscription with a lease */
     InnerCommits(ContextView context) {
@@ -42,7 +43,7 @@ public final class InnerCommits {
 
     void add(CompletableFuture<Void> end) {
         pending.add(end);
-        var unused = end.thenRun(() -> pending.remove(end));
+        var unused = end.thenRun(() -> pending.removeIf(CompletableFuture::isDone));
         outer.ifPresent(around -> around.add(end));
     }
 
