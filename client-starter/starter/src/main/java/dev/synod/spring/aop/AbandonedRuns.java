@@ -167,8 +167,9 @@ public final class AbandonedRuns {
         var freed = new HashSet<String>();
         try {
             for (var event : events.get().after(TOPIC, sequence, unclaimed.isEmpty() ? POLL : backoff.pollTime())) {
+                int before = unclaimed.size();
                 note(event, unclaimed);
-                if (event.type().equals(ABANDONED)) {
+                if (unclaimed.size() > before) {
                     backoff.restart();
                 }
                 event.key().filter(job -> FREEING.contains(event.type())).ifPresent(freed::add);

@@ -96,6 +96,25 @@ class TakeOversTest {
     }
 
     @Test
+    void runsOfOtherApplicationsDoNotPostponeTheNextTry() {
+        with(() -> {
+            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
+            told.abandoned("nightly", now);
+            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
+            cluster.obstacle = Optional.empty();
+
+            timers.nanos.addAndGet(Duration.ofMillis(600).toNanos());
+            told.abandoned("another", now);
+            told.add("run.claimed", "another", now, 2); // when this is read, the first has been handled
+            AnnotationsTest.await(told.events::isEmpty);
+            timers.nanos.addAndGet(Duration.ofMillis(600).toNanos());
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+            assertThat(cluster.runs).containsOnlyKeys(now);
+        });
+    }
+
+    @Test
     void aRunThatWasClaimedAgainOrHasNoAttemptsLeftIsNotTriedAgain() {
         with(() -> {
             cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
