@@ -31,6 +31,11 @@ import org.springframework.core.annotation.AliasFor;
  * not seen, so put {@code @Transactional} on the locked method. In one reactive transaction, make the first calls for
  * the same lock one after the other: with {@code zip}, one of them waits for the other's transaction and fails.
  *
+ * <p>Begin a reactive transaction around the call with {@code @Transactional}, too. If its subscriber cancels before
+ * the commit, the lock is released without waiting for the rollback. A {@code TransactionalOperator} does not report
+ * its end if it is cancelled during a {@code REQUIRES_NEW} call, or if its commit fails with a checked exception. The
+ * lock is then held until the session ends.
+ *
  * <p>It does not protect against a holder that pauses for longer than its session's TTL. It may wake up and write when
  * another process already has the lock. {@link Fenced} rejects such a write to the database. Other systems have to
  * compare the fencing token themselves.

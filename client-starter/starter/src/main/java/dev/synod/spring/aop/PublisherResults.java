@@ -35,7 +35,12 @@ final class PublisherResults {
     /** Spring makes a Mono of each call of a suspending function, or a Flux if it returns a {@code Flow}. */
     static PublisherResults ofSuspending(Method method) {
         var type = new MethodParameter(method, -1).getParameterType();
-        return of(type.getName().equals("kotlinx.coroutines.flow.Flow") ? Flux.class : Mono.class).orElseThrow();
+        return of(isFlow(type) ? Flux.class : Mono.class).orElseThrow();
+    }
+
+    /** By name, because Kotlin may not be on the class path. */
+    static boolean isFlow(Class<?> type) {
+        return type.getName().equals("kotlinx.coroutines.flow.Flow");
     }
 
     /** Calls a method without arguments, and waits until its work is over. */

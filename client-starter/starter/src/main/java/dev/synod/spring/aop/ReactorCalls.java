@@ -21,7 +21,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
-import reactor.util.context.Context;
 
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
@@ -196,14 +195,22 @@ final class ReactorCalls {
     }
 
     /** Passes elements on without the locks of the work, which its thread has if it emits them while it subscribes. */
-    private record Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber)
-            implements CoreSubscriber<Object> {
+    private static final class Outside extends ForwardingSubscriber {
+
+        private final Deque<LockUse> ofWork;
+        private final Deque<LockUse> ofSubscriber;
+
+        Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber) {
+            super(next);
+            this.ofWork = ofWork;
+            this.ofSubscriber = ofSubscriber;
+        }
 
         @Override
         public void onNext(Object value) {
             var ofThread = LockUse.ofThread();
             LockUse.with(isOfWork(ofThread) ? ofSubscriber : ofThread, () -> {
-                next.onNext(value);
+                super.onNext(value);
                 return value;
             });
         }
@@ -213,26 +220,6 @@ final class ReactorCalls {
         private boolean isOfWork(Deque<LockUse> locks) {
             return locks == ofWork
                     || locks.stream().anyMatch(use -> ofWork.contains(use) && !ofSubscriber.contains(use));
-        }
-
-        @Override
-        public Context currentContext() {
-            return next.currentContext();
-        }
-
-        @Override
-        public void onSubscribe(org.reactivestreams.Subscription subscription) {
-            next.onSubscribe(subscription);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            next.onError(failure);
-        }
-
-        @Override
-        public void onComplete() {
-            next.onComplete();
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.spring.aop;
 
+import dev.synod.spring.transaction.NewTransaction;
+import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.reactivestreams.Publisher;
@@ -8,13 +10,13 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
 /**
- * One subscription of a {@code @Transactional} method under a lease. If the subscriber cancels first, Spring rolls the
- * transaction back. If the work is done first, Spring commits anyway, and a cancellation is not passed on, so that the
- * end of the commit is seen. A {@code TransactionSynchronization} would not do: Spring does not call it if a commit
- * fails with a checked exception, or if the transaction is suspended. Needs Reactor.
+ * One subscription of a {@code @Transactional} method. If the subscriber cancels first, Spring rolls the transaction
+ * back. If the work is done first, Spring commits anyway, and a cancellation is not passed on, so that the end of the
+ * commit is seen. Leases around the method wait for that end, and those inside it are not kept beyond it.
+ * Needs Reactor.
  */
 final class WatchedTransaction {
 
@@ -24,25 +26,32 @@ final class WatchedTransaction {
         CANCELLED
     }
 
+    /** Its own commit, and those of new transactions inside it. */
     private final InnerCommits commits;
-    private final AtomicReference<State> state = new AtomicReference<>(State.WORKING);
-    private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    WatchedTransaction(InnerCommits commits) {
-        this.commits = commits;
+    private final NewTransaction begun;
+    private final AtomicReference<State> state = new AtomicReference<>(State.WORKING);
+
+    /** Completes when the transaction has ended, however it did, or when it can only be rolled back. */
+    private final CompletableFuture<Status> end = new CompletableFuture<>();
+
+    WatchedTransaction(ContextView outside) {
+        commits = new InnerCommits(outside);
+        begun = new NewTransaction(outside);
     }
 
     /** Watches the work together with its commit or rollback. */
     Flux<Object> around(Publisher<?> transaction) {
         return Flux.<Object>from(transaction)
-                .contextWrite(context -> context.put(WatchedTransaction.class, this))
-                .doOnTerminate(() -> end.complete(null))
+                .contextWrite(context -> context.put(WatchedTransaction.class, this).put(InnerCommits.class, commits))
+                .doOnTerminate(() -> end.complete(Status.UNKNOWN))
                 .hide() // so that the subscriber uses the subscription below
                 .transform(Operators.<Object, Object>lift((source, next) -> new UntilEnd(next)));
     }
 
     /** Watches the work alone. Some of its exceptions let the transaction commit, too. */
-    Flux<Object> inside(Publisher<?> work) {
+    Flux<Object> inside(ContextView context, Publisher<?> work) {
+        begun.endAtTheLatest(context, Mono.fromFuture(end).delayUntil(status -> commits.ended()));
         Mono<Object> done = Mono.defer(() -> {
             commits.add(end); // first, so that it is there for a cancellation that comes second
             return settle(State.DONE) ? Mono.empty() : Mono.never();
@@ -59,17 +68,15 @@ final class WatchedTransaction {
     }
 
     /** Passes everything on, except a cancellation after the work is done. */
-    private final class UntilEnd implements CoreSubscriber<Object> {
-
-        private final CoreSubscriber<? super Object> next;
+    private final class UntilEnd extends ForwardingSubscriber {
 
         UntilEnd(CoreSubscriber<? super Object> next) {
-            this.next = next;
+            super(next);
         }
 
         @Override
         public void onSubscribe(Subscription source) {
-            next.onSubscribe(new Subscription() {
+            super.onSubscribe(new Subscription() {
                 @Override
                 public void request(long elements) {
                     source.request(elements);
@@ -78,33 +85,13 @@ final class WatchedTransaction {
                 @Override
                 public void cancel() {
                     if (settle(State.CANCELLED)) {
-                        end.complete(null);
                         source.cancel();
+                        end.complete(Status.ROLLED_BACK);
                     } else {
                         source.request(Long.MAX_VALUE); // the end may come after an element
                     }
                 }
             });
-        }
-
-        @Override
-        public Context currentContext() {
-            return next.currentContext();
-        }
-
-        @Override
-        public void onNext(Object value) {
-            next.onNext(value);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            next.onError(failure);
-        }
-
-        @Override
-        public void onComplete() {
-            next.onComplete();
         }
     }
 }

@@ -9,8 +9,8 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.AnnotationValidator;
-import dev.synod.spring.aop.InnerCommits;
 import dev.synod.spring.aop.JobRunner;
+import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -100,7 +100,7 @@ public final class SynodAutoConfiguration {
                 type = "org.springframework.transaction.ReactiveTransactionManager",
                 name = "org.springframework.transaction.config.internalTransactionAdvisor")
         static DefaultPointcutAdvisor synodAroundTransactionAdvisor() {
-            return InnerCommits.Advisors.aroundTransaction();
+            return ReactiveTransactionAdvisors.aroundTransaction();
         }
 
         @Bean
@@ -109,7 +109,7 @@ public final class SynodAutoConfiguration {
                 type = "org.springframework.transaction.ReactiveTransactionManager",
                 name = "org.springframework.transaction.config.internalTransactionAdvisor")
         static DefaultPointcutAdvisor synodInsideTransactionAdvisor() {
-            return InnerCommits.Advisors.insideTransaction();
+            return ReactiveTransactionAdvisors.insideTransaction();
         }
 
         @Bean

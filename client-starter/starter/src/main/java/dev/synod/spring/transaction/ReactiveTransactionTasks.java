@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,7 +16,6 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -31,6 +31,9 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
     private final Queue<Function<Status, Mono<Void>>> afterCompletion = new ConcurrentLinkedQueue<>();
     private volatile boolean isCommitted;
     private volatile boolean hasLast;
+
+    /** How the transaction has ended; null while it is pending. */
+    private final AtomicReference<@Nullable Status> ended = new AtomicReference<>();
 
     /** The locks of all calls in this transaction. */
     private @Nullable Deque<LockUse> locks;
@@ -55,7 +58,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
                 return task.apply(Status.COMMITTED);
             }
             tasks.get().afterCompletion.add(task);
-            return Mono.empty();
+            return tasks.get().runAfterCompletion();
         });
     }
 
@@ -80,7 +83,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
                 .defaultIfEmpty(Optional.empty());
     }
 
-    private static ReactiveTransactionTasks of(TransactionSynchronizationManager transaction) {
+    static ReactiveTransactionTasks of(TransactionSynchronizationManager transaction) {
         for (var listener : transaction.getSynchronizations()) {
             if (listener instanceof ReactiveTransactionTasks tasks) {
                 return tasks;
@@ -128,22 +131,41 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
     @Override
     public Mono<Void> afterCompletion(int status) {
         var published = status == STATUS_COMMITTED && !isCommitted ? publish() : Mono.<Void>empty();
-        if (status == STATUS_UNKNOWN && !afterCommit.isEmpty()) {
-            LOG.warn("nobody knows whether a transaction was committed, so {} events are not published",
-                    afterCommit.size());
-        }
-        return hasLast ? published : published.then(end(status));
+        return hasLast ? published : published.then(endAll(statusOf(status)));
     }
 
-    private Mono<Void> end(int status) {
-        var ended = status == STATUS_COMMITTED
+    private static Status statusOf(int status) {
+        return status == STATUS_COMMITTED
                 ? Status.COMMITTED
                 : status == STATUS_ROLLED_BACK ? Status.ROLLED_BACK : Status.UNKNOWN;
-        return Flux.fromIterable(afterCompletion)
-                .concatMap(task -> task.apply(ended).onErrorResume(e -> {
+    }
+
+    /** Runs what waits for the end. Only the first call has an effect. */
+    Mono<Void> endAll(Status status) {
+        return Mono.defer(() -> {
+            if (!ended.compareAndSet(null, status)) {
+                return Mono.empty();
+            }
+            if (status == Status.UNKNOWN && !afterCommit.isEmpty()) {
+                LOG.warn("nobody knows whether a transaction was committed, so {} events are not published",
+                        afterCommit.size());
+            }
+            return runAfterCompletion();
+        });
+    }
+
+    /** Does nothing while the transaction is pending. */
+    private Mono<Void> runAfterCompletion() {
+        var status = ended.get();
+        if (status == null) {
+            return Mono.empty();
+        }
+        return Mono.fromSupplier(afterCompletion::poll)
+                .flatMap(task -> task.apply(status).onErrorResume(e -> {
                     LOG.error("after a transaction, a lease could not be ended: {}", e.getMessage(), e);
                     return Mono.empty();
                 }))
+                .repeat(() -> !afterCompletion.isEmpty())
                 .then();
     }
 
@@ -152,7 +174,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
 
         @Override
         public Mono<Void> afterCompletion(int status) {
-            return end(status);
+            return endAll(statusOf(status));
         }
     }
 }

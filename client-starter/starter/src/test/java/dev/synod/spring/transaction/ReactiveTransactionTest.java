@@ -37,10 +37,8 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
-import org.springframework.transaction.reactive.GenericReactiveTransaction;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.SimpleTransactionStatus;
 import reactor.core.publisher.ConnectableFlux;
@@ -57,7 +55,7 @@ class ReactiveTransactionTest {
     /** What happened, in order: the database's steps, and the events. */
     private final List<String> story = new CopyOnWriteArrayList<>();
 
-    private final Database database = new Database(story);
+    private final ReactiveDatabase database = new ReactiveDatabase(story);
 
     @Test
     void nothingOfARolledBackFluxIsPublished() {
@@ -233,6 +231,52 @@ class ReactiveTransactionTest {
     }
 
     @Test
+    void aLockIsReleasedIfTheCallersCommitFailsWithACheckedException(CapturedOutput output) {
+        with((shop, transaction) -> {
+            database.commit = Mono.error(new IOException("the connection is lost"));
+            var call = shop.inTransaction(shop.locked(shop.sell("one")));
+
+            assertThatThrownBy(call::block).hasCauseInstanceOf(IOException.class);
+            assertThat(cluster.tryAcquire("shop", Duration.ofSeconds(20))).isPresent();
+            assertThat(output).contains("so 1 events are not published");
+        });
+    }
+
+    /** Spring ends both at once, and tells no synchronization of the suspended one. */
+    @Test
+    void aLockIsReleasedIfTheSubscriberCancelsWhileTheCallersTransactionIsSuspended() {
+        with((shop, transaction) -> {
+            database.resume = Mono.never();
+            var isWorking = new CompletableFuture<Void>();
+            var inner = shop.inNewTransaction(Mono.<String>never().doOnSubscribe(begun -> isWorking.complete(null)));
+            var subscription = shop.inTransaction(shop.locked(Mono.just("done")).then(inner)).subscribe();
+            isWorking.get();
+
+            subscription.dispose();
+
+            assertThat(cluster.tryAcquire("shop", Duration.ofSeconds(20))).isPresent();
+            assertThat(story).startsWith("begin", "begin").doesNotContain("commit");
+        });
+    }
+
+    @Test
+    void aLockOutlastsTheCallersCommitAlthoughTheSubscriberCancels() {
+        with((shop, transaction) -> cancelInCommit(shop.inTransaction(shop.locked(Mono.just("done")))));
+    }
+
+    @Test
+    void aLockOutlastsTheCommitOfANewTransactionInsideTheCallers() {
+        with((shop, transaction) -> cancelInCommit(
+                shop.inTransaction(shop.locked(Mono.just("one")).then(shop.inNewTransaction(Mono.just("two"))))));
+    }
+
+    @Test
+    void aMethodThatJoinsATransactionDoesNotEndItsLocks() {
+        with((shop, transaction) -> cancelInCommit(
+                transaction.transactional(shop.inTransaction(shop.locked(Mono.just("done"))))));
+    }
+
+    @Test
     void aTransactionalMethodMayReturnASubclassOfFlux() {
         with((shop, transaction) ->
                 assertThat(shop.offers().autoConnect().blockFirst()).isEqualTo("one"));
@@ -279,57 +323,6 @@ class ReactiveTransactionTest {
 
     @EnableTransactionManagement(proxyTargetClass = true)
     static class Managed {}
-
-    /** Stands for one with R2DBC: it tells what it is asked to do. */
-    static final class Database extends AbstractReactiveTransactionManager {
-
-        private static final long serialVersionUID = 1;
-
-        private final transient List<String> story;
-
-        /** What a commit waits for. */
-        private transient volatile Mono<Void> commit = Mono.empty();
-
-        Database(List<String> story) {
-            this.story = story;
-        }
-
-        @Override
-        protected Object doGetTransaction(TransactionSynchronizationManager manager) {
-            return manager.getResource(this) == null ? new Object() : "existing";
-        }
-
-        @Override
-        protected boolean isExistingTransaction(Object transaction) {
-            return transaction.equals("existing");
-        }
-
-        @Override
-        protected Mono<Void> doBegin(
-                TransactionSynchronizationManager manager, Object transaction, TransactionDefinition definition) {
-            return Mono.fromRunnable(() -> {
-                manager.bindResource(this, "connection");
-                story.add("begin");
-            });
-        }
-
-        @Override
-        protected Mono<Void> doCommit(
-                TransactionSynchronizationManager manager, GenericReactiveTransaction transaction) {
-            return commit.then(Mono.fromRunnable(() -> story.add("commit")));
-        }
-
-        @Override
-        protected Mono<Void> doRollback(
-                TransactionSynchronizationManager manager, GenericReactiveTransaction transaction) {
-            return Mono.fromRunnable(() -> story.add("rollback"));
-        }
-
-        @Override
-        protected Mono<Void> doCleanupAfterCompletion(TransactionSynchronizationManager manager, Object transaction) {
-            return Mono.fromRunnable(() -> manager.unbindResource(this));
-        }
-    }
 
     /** An application may have both kinds. */
     private static final class Blocking implements PlatformTransactionManager {
@@ -400,6 +393,16 @@ class ReactiveTransactionTest {
         @DistributedLock(name = "shop", waitAtMost = "10ms")
         @Transactional
         public Mono<String> lockedTransaction(Mono<String> work) {
+            return work;
+        }
+
+        @Transactional
+        public Mono<String> inTransaction(Mono<String> work) {
+            return work;
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public Mono<String> inNewTransaction(Mono<String> work) {
             return work;
         }
 
