@@ -63,6 +63,7 @@ final class ClusterMaintenance {
     private final SlowPresidency slowness;
     private final StateDigests digests;
     private Optional<Ballot> lastPresidency = Optional.empty();
+    private Attempt transfer = new Attempt(Optional.empty(), CompletableFuture.completedFuture(false));
     private long heartbeats;
 
     ClusterMaintenance(NodeSettings settings, NodePorts ports, ConsensusDriver consensus, Loop loop) {
@@ -257,20 +258,26 @@ final class ClusterMaintenance {
             reply.accept(new AdminDecision.Accepted());
             return;
         }
-        var obstacle = membership.obstacle(to, host::hears);
-        if (obstacle.isPresent()) {
-            reply.accept(new AdminDecision.Declined(obstacle.get()));
-        } else {
-            var done = new CompletableFuture<Boolean>();
-            host.handOver(to, TO_TAKE_OVER, done);
-            var unused = done.thenAccept(gone -> reply.accept(
-                    gone
-                            ? new AdminDecision.Accepted()
-                            : new AdminDecision.Declined("no node took over within " + TO_TAKE_OVER.toSeconds()
-                                    + " s. Check that " + to.map(n -> "node " + n).orElse("another voter")
-                                    + " runs and votes")));
+        // Requests are repeated until they are decided. A repetition must neither refuse nor prolong what has begun.
+        if (transfer.done().isDone() || !transfer.to().equals(to)) {
+            var obstacle = membership.obstacle(to, host::hears);
+            if (obstacle.isPresent()) {
+                reply.accept(new AdminDecision.Declined(obstacle.get()));
+                return;
+            }
+            transfer = new Attempt(to, new CompletableFuture<>());
+            host.handOver(to, TO_TAKE_OVER, transfer.done());
         }
+        var unused = transfer.done().thenAccept(gone -> reply.accept(
+                gone
+                        ? new AdminDecision.Accepted()
+                        : new AdminDecision.Declined("no node took over within " + TO_TAKE_OVER.toSeconds()
+                                + " s. Check that " + to.map(n -> "node " + n).orElse("another voter")
+                                + " runs and votes. If it is only slow, it may still take over")));
     }
+
+    /** The last transfer of the presidency that was asked for; {@code done} tells whether a node took over. */
+    private record Attempt(Optional<NodeId> to, CompletableFuture<Boolean> done) {}
 
     void delivered(Slot slot) {
         snapshots.delivered(slot);

@@ -261,6 +261,22 @@ class NodeTest {
             }
         }
 
+        /** The request is repeated while the president waits, and by then the node has been silent for long. */
+        @Test
+        void isNotSaidToStayIfTheNodeFellSilentAfterItWasAsked() {
+            open(table.node(1), "billing");
+            var president = table.president();
+            var to = table.others(president).getFirst().status().self();
+            table.cut(president.status().self(), to);
+
+            var ruling = table.wait(president.administer(new AdminRequest.Transfer(Optional.of(to)), WITHIN));
+            var opened = president.submit(opening("web"), WITHIN);
+            table.advance(Duration.ofMillis(50));
+
+            assertThat(ruling.toString()).contains("no node took over within 1 s", "may still take over");
+            assertThat(opened).as("the transfer ends with its answer").isDone();
+        }
+
         @Test
         void isNotHandedToANodeThatIsSilent() {
             open(table.node(1), "billing");
