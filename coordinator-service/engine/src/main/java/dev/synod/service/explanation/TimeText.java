@@ -3,6 +3,7 @@ package dev.synod.service.explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -39,6 +40,10 @@ final class TimeText {
 
     /** Returns the time of day, and the date too if it is not today. */
     static String at(Instant then, Instant now) {
+        if (then.isBefore(LocalDateTime.MIN.toInstant(ZoneOffset.UTC))
+                || then.isAfter(LocalDateTime.MAX.toInstant(ZoneOffset.UTC))) {
+            return then.toString(); // it has no date, but a command of another node may contain it
+        }
         boolean isToday = LocalDate.ofInstant(then, ZoneOffset.UTC).equals(LocalDate.ofInstant(now, ZoneOffset.UTC));
         return (isToday ? TIME : DAY).format(then);
     }
