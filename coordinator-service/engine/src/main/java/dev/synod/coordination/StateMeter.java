@@ -35,6 +35,7 @@ public final class StateMeter {
 
     private long limit = STANDARD;
     private long used;
+    private long spare;
     private int steps;
 
     /** @param publishers how many bytes the processes take that have published */
@@ -46,11 +47,23 @@ public final class StateMeter {
      * The memory that the state takes, in bytes.
      *
      * @param limit beyond this, nothing is added to the state
+     * @param spare the part of {@code used} that old events take, and that they give up for new events
      */
-    public record Memory(long used, long limit) {}
+    public record Memory(long used, long limit, long spare) {
+
+        /** Beyond this, no event is added: half of the memory is kept for everything else. */
+        public long limitOfEvents() {
+            return limit / 2;
+        }
+    }
 
     public Memory memory() {
-        return new Memory(used + publishers.getAsLong(), limit);
+        return new Memory(used + publishers.getAsLong(), limit, spare);
+    }
+
+    /** Notes how many bytes of old events can make room for new ones. */
+    public void spare(long bytes) {
+        spare = bytes;
     }
 
     public long limit() {
@@ -108,29 +121,29 @@ public final class StateMeter {
 
     /** Returns the refusal of a command that would add entries of this size; empty if there is enough memory. */
     public Optional<Outcome> refusal(long bytes) {
-        return refusal(bytes, limit);
+        return refusal(bytes, limit, "");
     }
 
     /** As {@link #refusal(long)}, for events: half of the memory is kept for everything else. */
     public Optional<Outcome> refusalOfEvents(long bytes) {
-        return refusal(bytes, limitOfEvents());
+        return refusal(
+                bytes,
+                memory().limitOfEvents(),
+                " Events may use only half of the state's limit, and each topic keeps its newest event.");
     }
 
     /** Returns whether events of this size cannot be added. */
     public boolean isFullForEvents(long bytes) {
-        return memory().used() + bytes > limitOfEvents();
+        var memory = memory();
+        return memory.used() + bytes > memory.limitOfEvents();
     }
 
-    private long limitOfEvents() {
-        return limit / 2;
-    }
-
-    private Optional<Outcome> refusal(long bytes, long most) {
+    private Optional<Outcome> refusal(long bytes, long most, String why) {
         long before = memory().used();
         return before + bytes > most
                 ? Optional.of(new Outcome.QuotaReached("The replicated state uses " + before + " of " + most
-                        + " bytes, and this request needs " + bytes + " more. Released locks, closed sessions, "
-                        + "withdrawn candidates, deleted jobs, topics and cursors free memory."))
+                        + " bytes, and this request needs " + bytes + " more." + why + " Released locks, closed"
+                        + " sessions, withdrawn candidates, deleted jobs, topics and cursors free memory."))
                 : Optional.empty();
     }
 

@@ -6,11 +6,20 @@ import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
 import dev.synod.api.Subject;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.service.explanation.Viewer.ReadAccess;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What must somebody look at? */
@@ -98,6 +107,46 @@ class ProblemsTest {
         people.advance(Duration.ofSeconds(10));
 
         assertThat(codes(problems())).containsExactly("job-failed", "job-paused", "job-abandoned");
+    }
+
+    /** The API refuses such times, but another node may forward them. */
+    @Test
+    void aRunMayHaveATimeThatNoCalendarHas() {
+        var session = people.table().openSession(Duration.ofSeconds(2));
+        submit(new Command.ClaimRun(new JobName("early"), Instant.MIN, session, "p", 1));
+        submit(new Command.ClaimRun(new JobName("late"), Instant.MAX, session, "p", 1));
+        people.advance(Duration.ofSeconds(10));
+
+        assertThat(problems()).extracting(Item::text).satisfiesExactly(
+                first -> assertThat(first).contains(Instant.MIN.toString()),
+                last -> assertThat(last).contains(Instant.MAX.toString()));
+        assertThat(List.of("early", "late")).allSatisfy(job ->
+                assertThat(people.whyJob(job, Optional.empty()).reasons()).isNotEmpty());
+    }
+
+    @Test
+    void theNewestEventsOfManyTopicsLeaveNoRoomForOthers() {
+        var session = people.table().openSession(Duration.ofHours(1));
+        for (int topic = 0; topic < 50; topic++) {
+            for (int event = 0; event < 3; event++) {
+                publishLarge(session, topic);
+            }
+        }
+        assertThat(problems()).as("while old events can make room").isEmpty();
+
+        var outcomes = IntStream.range(50, 140).mapToObj(topic -> publishLarge(session, topic)).toList();
+
+        assertThat(outcomes.getLast().toString()).contains("QuotaReached", "Events may use only half");
+        assertThat(codes(problems())).containsExactly("little-room-for-events");
+    }
+
+    private Answer<Outcome> publishLarge(SessionId session, int topic) {
+        var draft = new EventDraft("t", Optional.empty(), new EventContent.Json(new byte[250_000]), List.of());
+        return submit(new Command.Publish(session, new TopicName("t" + topic), List.of(draft), Optional.empty()));
+    }
+
+    private Answer<Outcome> submit(Command command) {
+        return people.table().wait(people.table().president().submit(command, Duration.ofSeconds(5)));
     }
 
     @Test

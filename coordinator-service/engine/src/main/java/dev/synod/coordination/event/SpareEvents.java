@@ -1,6 +1,7 @@
 package dev.synod.coordination.event;
 
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.name.Position;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,7 +18,12 @@ final class SpareEvents {
     /** The topics with more than one event, by the position of their oldest. One decree publishes to one topic only. */
     private final NavigableMap<Position, TopicEntry> byOldest = new TreeMap<>();
 
+    private final StateMeter meter;
     private long bytes;
+
+    SpareEvents(StateMeter meter) {
+        this.meter = meter;
+    }
 
     /** Adds an event to its topic. */
     void add(StampedEvent event, TopicEntry topic, boolean hasArchive) {
@@ -28,6 +34,7 @@ final class SpareEvents {
         bytes -= topic.spareBytes(hasArchive);
         topic.add(event);
         bytes += topic.spareBytes(hasArchive);
+        meter.spare(bytes);
         if (topic.events().size() == 2) {
             byOldest.put(oldestOf(topic), topic);
         }
@@ -41,6 +48,7 @@ final class SpareEvents {
         bytes -= topic.spareBytes(hasArchive);
         StampedEvent oldest = topic.takeFirst();
         bytes += topic.spareBytes(hasArchive);
+        meter.spare(bytes);
         byOldest.remove(oldest.position(), topic);
         if (topic.events().size() > 1) {
             byOldest.put(oldestOf(topic), topic);
@@ -63,6 +71,7 @@ final class SpareEvents {
             unarchived += archived.isPresent() ? topic.unarchivedBytes() : 0;
         }
         bytes = count(topics, archived.isPresent());
+        meter.spare(bytes);
         return unarchived;
     }
 

@@ -51,10 +51,7 @@ public final class TopicTable {
     /** How many more events a decree may trim for large ones: enough for the largest request of the API. */
     private static final int TRIMMED_FOR_ROOM = 5_000;
 
-    /**
-     * How long a topic must have had no event before it can be deleted for a new one, by the wall clocks that stamped
-     * its last event and the new one.
-     */
+    /** How long a topic must have had no event before it can be deleted for a new one, by the events' wall clocks. */
     public static final Duration SILENCE = Duration.ofDays(30);
 
     /** How many silent topics are looked at for one that can be deleted. */
@@ -76,7 +73,7 @@ public final class TopicTable {
     /** The topics of clients, first the one whose last event is the oldest. */
     private final SequencedMap<String, TopicEntry> bySilence = new LinkedHashMap<>();
 
-    private final SpareEvents spare = new SpareEvents();
+    private final SpareEvents spare;
 
     /** The last sequences of deleted topics. */
     private final FormerNames<Long> former;
@@ -94,6 +91,7 @@ public final class TopicTable {
         this.bounds = bounds;
         this.processes = processes;
         this.meter = meter;
+        spare = new SpareEvents(meter);
         former = new FormerNames<>(formerNames, meter);
         window = new Window(bounds.windowEvents(), bounds.windowBytes());
     }

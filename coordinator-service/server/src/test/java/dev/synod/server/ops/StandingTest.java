@@ -209,12 +209,12 @@ class StandingTest {
 
         @Test
         void advisesMoreHeapOnlyIfThatRaisesTheLimit(CapturedOutput output) {
-            now = filled(new StateMeter.Memory(60L << 20, StateMeter.STANDARD));
+            now = filled(new StateMeter.Memory(60L << 20, StateMeter.STANDARD, 0));
             log.look();
             assertThat(output.toString()).contains("More heap does not raise the limit").doesNotContain("256 MB");
 
             show(0);
-            now = filled(new StateMeter.Memory(15L << 20, 16L << 20));
+            now = filled(new StateMeter.Memory(15L << 20, 16L << 20, 0));
             log.look();
             assertThat(output.toString())
                     .contains("To raise the limit to 64 MB, give every voter at least 256 MB of heap");
@@ -246,7 +246,7 @@ class StandingTest {
 
     /** The state takes so many percent of its limit. */
     private static NodeStatus filled(int percent) {
-        return filled(new StateMeter.Memory(percent * (1L << 20), 100L << 20));
+        return filled(new StateMeter.Memory(percent * (1L << 20), 100L << 20, 0));
     }
 
     private static NodeStatus filled(StateMeter.Memory memory) {
@@ -302,7 +302,8 @@ class StandingTest {
                 ready,
                 new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
-                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, new StateMeter.Memory(10, 100)),
+                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
+                        new StateMeter.Memory(10, 100, 0)),
                 peers,
                 0,
                 3,

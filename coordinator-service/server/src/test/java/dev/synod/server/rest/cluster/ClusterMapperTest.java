@@ -79,7 +79,7 @@ class ClusterMapperTest {
     }
 
     private NodeStatus status(NodeId self, NodeStatus.Role role, List<NodeStatus.Peer> peers) {
-        var memory = new StateMeter.Memory(10, 100);
+        var memory = new StateMeter.Memory(10, 100, 0);
         return new NodeStatus(
                 self,
                 role,
