@@ -131,13 +131,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
     @Override
     public Mono<Void> afterCompletion(int status) {
         var published = status == STATUS_COMMITTED && !isCommitted ? publish() : Mono.<Void>empty();
-        return hasLast ? published : published.then(endAll(statusOf(status)));
-    }
-
-    private static Status statusOf(int status) {
-        return status == STATUS_COMMITTED
-                ? Status.COMMITTED
-                : status == STATUS_ROLLED_BACK ? Status.ROLLED_BACK : Status.UNKNOWN;
+        return hasLast ? published : published.then(endAll(Status.of(status)));
     }
 
     /** Runs what waits for the end. Only the first call has an effect. */
@@ -174,7 +168,7 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
 
         @Override
         public Mono<Void> afterCompletion(int status) {
-            return endAll(statusOf(status));
+            return endAll(Status.of(status));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.spring.transaction;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -24,7 +25,16 @@ public final class TransactionEnd {
         COMMITTED,
         ROLLED_BACK,
         /** The transaction manager does not know it, for example because the connection broke during the commit. */
-        UNKNOWN
+        UNKNOWN;
+
+        /** @param status as Spring reports it; reactive transactions use the same numbers */
+        static Status of(int status) {
+            return switch (status) {
+                case TransactionSynchronization.STATUS_COMMITTED -> COMMITTED;
+                case TransactionSynchronization.STATUS_ROLLED_BACK -> ROLLED_BACK;
+                default -> UNKNOWN;
+            };
+        }
     }
 
     /** Whether the current thread works in a transaction that has not ended. */

@@ -133,9 +133,7 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     }
 
     private void end(int status) {
-        var ended = status == STATUS_COMMITTED
-                ? Status.COMMITTED
-                : status == STATUS_ROLLED_BACK ? Status.ROLLED_BACK : Status.UNKNOWN;
+        var ended = Status.of(status);
         for (var task : afterCompletion) {
             try {
                 task.accept(ended);
