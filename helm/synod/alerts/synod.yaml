@@ -71,6 +71,17 @@ groups:
           description: >-
             At the limit, requests that add something get 429. Check which applications keep so many sessions, locks,
             queues or cursors. If the limit is below 64 MiB, give every voter at least 256 MB of heap.
+      - alert: SynodLittleRoomForEvents
+        expr: >-
+          max by (namespace, job) (2 * (synod_state_bytes - synod_state_spare_bytes) / synod_state_limit_bytes) >= 0.9
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Without old events, the state takes {{ $value | humanizePercentage }} of the limit for events.
+          description: >-
+            At half of the state's limit, new events get 429. Each topic keeps its newest event, so delete topics that
+            nobody needs. Check which applications keep so many sessions or locks.
       - alert: SynodSnapshotOld
         expr: synod_snapshot_age_slots > 250000
         for: 10m

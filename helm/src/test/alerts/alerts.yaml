@@ -69,6 +69,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m
         exp_samples: [{labels: '{alertname="SynodStateNearlyFull"}', value: 1}]
+  - name: SynodLittleRoomForEvents
+    interval: 30s
+    input_series:
+      - {series: 'synod_state_bytes{job="synod", instance="a"}', values: 50x14}
+      - {series: 'synod_state_spare_bytes{job="synod", instance="a"}', values: 6x4 5x10}
+      - {series: 'synod_state_limit_bytes{job="synod", instance="a"}', values: 100x14}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 3m}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: [{labels: '{alertname="SynodLittleRoomForEvents"}', value: 1}]
   - name: SynodSnapshotOld
     interval: 30s
     input_series:

@@ -55,15 +55,20 @@ public final class StateMeter {
         public long limitOfEvents() {
             return limit / 2;
         }
+
+        /** The percentage of {@link #limitOfEvents} that new events cannot get, even if all old ones make room. */
+        public long percentDeniedToEvents() {
+            return 100 * (used - spare) / limitOfEvents();
+        }
     }
 
     public Memory memory() {
         return new Memory(used + publishers.getAsLong(), limit, spare);
     }
 
-    /** Notes how many bytes of old events can make room for new ones. */
-    public void spare(long bytes) {
-        spare = bytes;
+    /** Notes by how many bytes the old events have grown that can make room for new ones; negative if shrunk. */
+    public void addSpare(long bytes) {
+        spare += bytes;
     }
 
     public long limit() {

@@ -19,7 +19,6 @@ final class SpareEvents {
     private final NavigableMap<Position, TopicEntry> byOldest = new TreeMap<>();
 
     private final StateMeter meter;
-    private long bytes;
 
     SpareEvents(StateMeter meter) {
         this.meter = meter;
@@ -31,10 +30,9 @@ final class SpareEvents {
             topic.add(event);
             return;
         }
-        bytes -= topic.spareBytes(hasArchive);
+        long before = topic.spareBytes(hasArchive);
         topic.add(event);
-        bytes += topic.spareBytes(hasArchive);
-        meter.spare(bytes);
+        meter.addSpare(topic.spareBytes(hasArchive) - before);
         if (topic.events().size() == 2) {
             byOldest.put(oldestOf(topic), topic);
         }
@@ -45,10 +43,9 @@ final class SpareEvents {
         if (topic.name().isReserved()) {
             return topic.takeFirst();
         }
-        bytes -= topic.spareBytes(hasArchive);
+        long before = topic.spareBytes(hasArchive);
         StampedEvent oldest = topic.takeFirst();
-        bytes += topic.spareBytes(hasArchive);
-        meter.spare(bytes);
+        meter.addSpare(topic.spareBytes(hasArchive) - before);
         byOldest.remove(oldest.position(), topic);
         if (topic.events().size() > 1) {
             byOldest.put(oldestOf(topic), topic);
@@ -70,8 +67,7 @@ final class SpareEvents {
             topic.archived(archived.orElse(Position.ZERO));
             unarchived += archived.isPresent() ? topic.unarchivedBytes() : 0;
         }
-        bytes = count(topics, archived.isPresent());
-        meter.spare(bytes);
+        meter.addSpare(count(topics, archived.isPresent()) - bytes());
         return unarchived;
     }
 
@@ -85,7 +81,7 @@ final class SpareEvents {
 
     /** Returns about how many bytes can be freed. */
     long bytes() {
-        return bytes;
+        return meter.memory().spare();
     }
 
     /** Returns the topic with the oldest event that can be removed; empty if there is none. */
@@ -106,6 +102,6 @@ final class SpareEvents {
                 oldest = Optional.of(topic);
             }
         }
-        return bytes == count(topics, hasArchive) && oldest.equals(oldest(hasArchive));
+        return bytes() == count(topics, hasArchive) && oldest.equals(oldest(hasArchive));
     }
 }

@@ -25,10 +25,10 @@ import java.util.stream.Collectors;
 public final class NodeProblems {
 
     /** The replicated state is nearly full if it takes so many percent of its limit. */
-    private static final int NEARLY_FULL = 70;
+    public static final int NEARLY_FULL = 70;
 
     /** The same for what cannot make room for events, in percent of their limit. */
-    private static final int NEARLY_FULL_FOR_EVENTS = 90;
+    public static final int NEARLY_FULL_FOR_EVENTS = 90;
 
     /** A node takes a snapshot about every 50,000 slots. */
     private static final long OLD_SNAPSHOT = 250_000;
@@ -141,17 +141,21 @@ public final class NodeProblems {
                             + " MB. At the limit, requests that add something get 429.",
                     Optional.of(remedy(memory)),
                     Optional.empty()));
-        } else if (100 * (memory.used() - memory.spare()) / memory.limitOfEvents() >= NEARLY_FULL_FOR_EVENTS) {
-            found.add(new Item(
-                    "little-room-for-events",
-                    Severity.warning,
-                    "Without old events, the replicated state takes " + ((memory.used() - memory.spare()) >> 20)
-                            + " MB. At " + (memory.limitOfEvents() >> 20) + " MB, half of its limit, new events get"
-                            + " 429.",
-                    Optional.of("Each topic keeps its newest event, so delete topics that nobody needs with DELETE"
-                            + " /v1/topics/{topic}. " + remedy(memory)),
-                    Optional.empty()));
+        } else if (memory.percentDeniedToEvents() >= NEARLY_FULL_FOR_EVENTS) {
+            found.add(littleRoomForEvents(memory));
         }
+    }
+
+    /** Describes a state that leaves little room for events. */
+    public static Item littleRoomForEvents(StateMeter.Memory memory) {
+        return new Item(
+                "little-room-for-events",
+                Severity.warning,
+                "Without old events, the replicated state takes " + ((memory.used() - memory.spare()) >> 20)
+                        + " MB. At " + (memory.limitOfEvents() >> 20) + " MB, half of its limit, new events get 429.",
+                Optional.of("Each topic keeps its newest event, so delete topics that nobody needs with DELETE"
+                        + " /v1/topics/{topic}. " + remedy(memory)),
+                Optional.empty());
     }
 
     /** Says what to do if the replicated state is nearly full. */

@@ -16,10 +16,8 @@ public final class StatusLogger {
 
     private static final Logger LOG = LoggerFactory.getLogger(StatusLogger.class);
 
-    /** Warns when the state takes so many percent of its limit, and again only after it took less than the second. */
-    private static final int PERCENT_TO_WARN = 70;
-
-    private static final int PERCENT_TO_REST = 60;
+    /** A warning about memory is repeated only after the percentage was so much below its bound. */
+    private static final int HYSTERESIS = 10;
 
     private final Supplier<NodeStatus> node;
     private Seen seen = new Seen(false, Optional.empty(), false);
@@ -29,6 +27,7 @@ public final class StatusLogger {
     private boolean slow;
     private boolean different;
     private boolean nearlyFull;
+    private boolean littleRoomForEvents;
 
     /** @param node used by one thread */
     public StatusLogger(Supplier<NodeStatus> node) {
@@ -46,6 +45,7 @@ public final class StatusLogger {
         lookAtMembers(status);
         lookAtKeeping(status);
         lookAtMemory(status);
+        lookAtRoomForEvents(status);
     }
 
     private void lookAtMembers(NodeStatus status) {
@@ -102,7 +102,7 @@ public final class StatusLogger {
     private void lookAtMemory(NodeStatus status) {
         var memory = status.storage().memory();
         long percent = 100 * memory.used() / memory.limit();
-        if (!nearlyFull && percent >= PERCENT_TO_WARN) {
+        if (!nearlyFull && percent >= NodeProblems.NEARLY_FULL) {
             nearlyFull = true;
             LOG.warn(
                     "node={} the replicated state takes {} of {} MB. At the limit, requests that add something get 429."
@@ -111,8 +111,24 @@ public final class StatusLogger {
                     memory.used() >> 20,
                     memory.limit() >> 20,
                     NodeProblems.remedy(memory));
-        } else if (percent < PERCENT_TO_REST) {
+        } else if (percent < NodeProblems.NEARLY_FULL - HYSTERESIS) {
             nearlyFull = false;
+        }
+    }
+
+    private void lookAtRoomForEvents(NodeStatus status) {
+        var memory = status.storage().memory();
+        long percent = memory.percentDeniedToEvents();
+        if (!littleRoomForEvents && percent >= NodeProblems.NEARLY_FULL_FOR_EVENTS) {
+            littleRoomForEvents = true;
+            var problem = NodeProblems.littleRoomForEvents(memory);
+            LOG.warn(
+                    "node={} little room for events. {} {}",
+                    status.self(),
+                    problem.text(),
+                    problem.remedy().orElse(""));
+        } else if (percent < NodeProblems.NEARLY_FULL_FOR_EVENTS - HYSTERESIS) {
+            littleRoomForEvents = false;
         }
     }
 

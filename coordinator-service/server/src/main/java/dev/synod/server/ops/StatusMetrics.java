@@ -70,20 +70,28 @@ public final class StatusMetrics implements MeterBinder {
                 .register(registry);
         gauge("synod.disk.slow", "1 while the disk is too slow to preside", s -> s.storage().slow() ? 1 : 0)
                 .register(registry);
+        bindState(registry);
+        silence = Optional.of(MultiGauge.builder("synod.peer.silence")
+                .description("time since this peer was last heard; NaN before the first time")
+                .baseUnit("seconds")
+                .register(registry));
+        look();
+    }
+
+    private void bindState(MeterRegistry registry) {
         gauge("synod.state", "memory of the replicated state", s -> s.storage().memory().used())
                 .baseUnit("bytes")
                 .register(registry);
         gauge("synod.state.limit", "memory that the replicated state may take", s -> s.storage().memory().limit())
                 .baseUnit("bytes")
                 .register(registry);
+        gauge("synod.state.spare", "memory of old events that make room for new ones", s ->
+                        s.storage().memory().spare())
+                .baseUnit("bytes")
+                .register(registry);
         gauge("synod.state.differs", "1 while this node's state is not that of the majority", s ->
                         s.storage().stateDiffers() ? 1 : 0)
                 .register(registry);
-        silence = Optional.of(MultiGauge.builder("synod.peer.silence")
-                .description("time since this peer was last heard; NaN before the first time")
-                .baseUnit("seconds")
-                .register(registry));
-        look();
     }
 
     /** Updates the gauges per peer if the members have changed. */

@@ -127,6 +127,7 @@ class StandingTest {
             assertThat(registry.get("synod.disk.full").gauge().value()).isZero();
             assertThat(registry.get("synod.state").gauge().value()).isEqualTo(10);
             assertThat(registry.get("synod.state.limit").gauge().value()).isEqualTo(100);
+            assertThat(registry.get("synod.state.spare").gauge().value()).isEqualTo(3);
         }
 
         @Test
@@ -201,10 +202,23 @@ class StandingTest {
             show(69, 70, 90, 65, 75);
             assertThat(output.toString())
                     .containsOnlyOnce("the replicated state takes 70 of 100 MB")
-                    .containsOnlyOnce("the replicated state takes");
+                    .containsOnlyOnce("node=2 the replicated state takes");
 
             show(59, 71);
             assertThat(output.toString()).containsOnlyOnce("the replicated state takes 71 of 100 MB");
+        }
+
+        @Test
+        void warnsOnceThatEventsHaveLittleRoomAndAgainAfterTheyHadMore(CapturedOutput output) {
+            now = filled(new StateMeter.Memory(50L << 20, 100L << 20, 6L << 20));
+            log.look();
+            assertThat(output.toString()).doesNotContain("little room for events");
+
+            show(45, 49, 41, 46);
+            assertThat(output.toString()).containsOnlyOnce("little room for events").contains("takes 45 MB");
+
+            show(39, 47);
+            assertThat(output.toString()).containsOnlyOnce("takes 47 MB");
         }
 
         @Test
@@ -303,7 +317,7 @@ class StandingTest {
                 new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
                         new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
-                        new StateMeter.Memory(10, 100, 0)),
+                        new StateMeter.Memory(10, 100, 3)),
                 peers,
                 0,
                 3,
