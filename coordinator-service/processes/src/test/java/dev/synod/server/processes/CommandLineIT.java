@@ -116,6 +116,42 @@ class CommandLineIT {
     }
 
     @Test
+    void aCommandThatIgnoresSigtermEndsBeforeTheClusterCanGiveItsLockAway() {
+        var ttl = Duration.ofSeconds(12);
+        var command = "trap '' TERM; sleep 2; echo ready; sleep 300";
+        try (var lock = startLock("cut-off", "--ttl", ttl.toSeconds() + "s", "--", "sh", "-c", command)) {
+            Await.until("ready", SOON, () -> lock.said().contains("ready"));
+            var children = lock.children();
+            node.pause();
+            try {
+                Await.until("the command has ended", ttl, () -> !children.getFirst().isAlive());
+            } finally {
+                node.resume();
+            }
+
+            assertThat(lock.exitCode()).isEqualTo(74);
+        }
+    }
+
+    @Test
+    void whatACommandStartsAfterSigtermIsKilledToo() {
+        var command = "trap 'sleep 300 & echo started $!; wait' TERM; echo ready; while :; do sleep 0.1; done";
+        try (var lock = startLock("cleans-up", "--", "sh", "-c", command)) {
+            Await.until("ready", SOON, () -> lock.said().contains("ready"));
+            lock.terminate();
+            Await.until("started", SOON, () -> lock.said().contains("started"));
+            long pid = Long.parseLong(lock.said().replaceAll("(?s).*started (\\d+).*", "$1"));
+            var late = ProcessHandle.of(pid).orElseThrow();
+            try {
+                lock.exitCode();
+                assertThat(late.isAlive()).isFalse();
+            } finally {
+                late.destroyForcibly();
+            }
+        }
+    }
+
+    @Test
     void sigtermWhileWaitingLeavesTheQueue() {
         node.put("/v1/locks/left/holds/other", "{\"ttl\":\"10m\"}");
         try (var lock = startLock("left", "--wait", "60s", "--", "echo", "never")) {

@@ -24,8 +24,6 @@ import java.util.concurrent.ExecutionException;
  */
 record GuardedProgram(String what, List<String> command, PrintWriter err) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-
     /** The names of the machine and the process, for people who look at the session. */
     static String processName(String verb) {
         var host = hostName().replaceAll("[^A-Za-z0-9._-]", "-");
@@ -97,11 +95,11 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
             CompletableFuture.anyOf(running.onExit(), lost).get();
             if (lost.isDone() && running.isAlive()) {
                 tell("lost, so the command gets SIGTERM: " + lost.join());
-                ProcessTermination.of(running, PATIENCE);
+                ProcessTermination.of(running, RenewedLease.toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
         } catch (InterruptedException stopped) {
-            ProcessTermination.of(running, PATIENCE);
+            ProcessTermination.of(running, RenewedLease.LONGEST_STOP);
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } finally {

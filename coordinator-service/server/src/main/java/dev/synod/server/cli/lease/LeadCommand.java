@@ -20,9 +20,10 @@ import picocli.CommandLine.Parameters;
             "The command finds the election's name in SYNOD_ELECTION and its fencing token in SYNOD_FENCING_TOKEN. "
                     + "Whatever the command writes to should refuse a token smaller than one it has seen.",
             "",
-            "If the lead is lost, the command gets SIGTERM, and SIGKILL 5 s later. SIGTERM and Ctrl-C end the command "
-                    + "in the same way, and another candidate leads at once. After a loss, a command that needs more "
-                    + "than a second to stop may run beside the next leader."
+            "If the lead is lost, the command gets SIGTERM, and SIGKILL after a sixth of the TTL (1 to 5 s). If "
+                    + "renewals fail and the TTL is 4 s or more, both come before another candidate can lead. After "
+                    + "a transfer, the next leader does not wait for that. SIGTERM and Ctrl-C give the command 5 s "
+                    + "to end, and then another candidate leads at once."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

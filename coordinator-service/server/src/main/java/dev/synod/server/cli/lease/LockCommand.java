@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
                     + "token smaller than one it has seen.",
             "",
             "The lock is renewed while the command runs. If the lock is lost, the command gets SIGTERM, and "
-                    + "SIGKILL 5 s later. A command that needs more than a second to stop may thus run beside the "
-                    + "next holder. SIGTERM and Ctrl-C end the command in the same way, then release the lock. "
+                    + "SIGKILL after a sixth of the TTL (1 to 5 s). If renewals fail and the TTL is 4 s or more, "
+                    + "both come before another client can get the lock. SIGTERM and Ctrl-C give the command 5 s to "
+                    + "end, then release the lock. "
                     + "If synod lock itself gets SIGKILL, its command continues to run, but the lock goes to the next "
                     + "client after the TTL. Then only the fencing token prevents wrong writes."
         },

@@ -24,7 +24,10 @@ abstract class RenewedLease {
     private static final int RATE_BOUND = 20;
 
     /** On a busy machine, it took two thirds of a second until a program had handled its signal. */
-    private static final Duration TO_STOP = Duration.ofSeconds(1);
+    private static final Duration SHORTEST_STOP = Duration.ofSeconds(1);
+
+    /** The most time that a program gets between SIGTERM and SIGKILL. */
+    static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
     static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
@@ -92,8 +95,17 @@ abstract class RenewedLease {
 
     /** How long a renewal lasts for the holder. A short TTL leaves less time to stop, because renewals need it. */
     static Duration lasting(Duration ttl) {
-        var toStop = ttl.compareTo(TO_STOP) > 0 ? shortest(TO_STOP, ttl.minus(TO_STOP).dividedBy(3)) : Duration.ZERO;
-        return ttl.minus(ttl.dividedBy(RATE_BOUND)).minus(toStop);
+        var spare = ttl.compareTo(SHORTEST_STOP) > 0 ? ttl.minus(SHORTEST_STOP).dividedBy(3) : Duration.ZERO;
+        return ttl.minus(ttl.dividedBy(RATE_BOUND)).minus(shortest(toStop(ttl), spare));
+    }
+
+    /**
+     * The time between SIGTERM and SIGKILL after a loss: a sixth of the TTL, within bounds. With a TTL of 4 s or more,
+     * it is over before the cluster can give the lease to another.
+     */
+    static Duration toStop(Duration ttl) {
+        var share = ttl.dividedBy(6);
+        return share.compareTo(SHORTEST_STOP) > 0 ? shortest(share, LONGEST_STOP) : SHORTEST_STOP;
     }
 
     /** Renews once. Returns why the lease is lost; empty if it is not. */

@@ -16,22 +16,27 @@ public final class ProcessTermination {
     /** Ends a process and all its descendants, and returns when they have ended. */
     public static void of(Process process, Duration patience) {
         // Must be read before the first signal: a shell that has ended no longer has descendants.
-        var family = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-        ofAll(family, patience);
+        ofAll(family(process.toHandle()).toList(), patience);
     }
 
     /** Ends all processes at once; {@code patience} is the time between SIGTERM and SIGKILL. */
     public static void ofAll(List<ProcessHandle> processes, Duration patience) {
         processes.forEach(ProcessHandle::destroy);
-        var gone = CompletableFuture.allOf(
-                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
-        if (!within(gone, patience)) {
-            processes.forEach(ProcessHandle::destroyForcibly);
-            within(gone, Duration.ofSeconds(2));
+        if (!endWithin(processes, patience)) {
+            // They may have started others since the first signal.
+            var left = processes.stream().filter(ProcessHandle::isAlive).flatMap(ProcessTermination::family).toList();
+            left.forEach(ProcessHandle::destroyForcibly);
+            endWithin(left, Duration.ofSeconds(2));
         }
     }
 
-    private static boolean within(CompletableFuture<Void> gone, Duration patience) {
+    private static Stream<ProcessHandle> family(ProcessHandle process) {
+        return Stream.concat(Stream.of(process), process.descendants());
+    }
+
+    private static boolean endWithin(List<ProcessHandle> processes, Duration patience) {
+        var gone = CompletableFuture.allOf(
+                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
         try {
             gone.get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return true;
