@@ -177,8 +177,8 @@ public class RestConfiguration {
 
     @Bean
     FilterRegistrationBean<AuditFilter> audit(
-            JsonMapper mapper, ObjectProvider<AuditSettings> settings, MeterRegistry registry) {
-        var filter = new AuditFilter(settings.getIfAvailable(() -> AuditSettings.OFF), mapper);
+            JsonMapper mapper, ObjectProvider<AuditSettings> settings, MeterRegistry registry, Environment env) {
+        var filter = new AuditFilter(settings.getIfAvailable(() -> AuditSettings.OFF), mapper, env);
         FunctionCounter.builder("synod.audit.lost", filter, AuditFilter::lost)
                 .description("lines that the audit log lacks")
                 .register(registry);

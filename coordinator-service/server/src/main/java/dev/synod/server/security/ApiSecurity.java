@@ -3,6 +3,10 @@ package dev.synod.server.security;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.ProblemResponses;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -21,10 +25,12 @@ import org.springframework.security.config.annotation.web.configuration.EnableWe
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.preauth.x509.X509AuthenticationFilter;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
@@ -55,6 +61,7 @@ class ApiSecurity {
         certificates.setAuthenticationManager(recognizer);
         return http.securityMatcher(API)
                 .addFilter(certificates)
+                .addFilterBefore(ApiSecurity::storeCaller, AuthorizationFilter.class)
                 .oauth2ResourceServer(bearers -> bearers.authenticationManagerResolver(request -> recognizer)
                         .authenticationEntryPoint(unknown))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(PAGE)
@@ -68,6 +75,16 @@ class ApiSecurity {
                 .requestCache(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)
                 .build();
+    }
+
+    /** Also for requests that reach no endpoint, so that the audit log names their caller. */
+    private static void storeCaller(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        var authentication = SecurityContextHolder.getContext().getAuthentication();
+        if (authentication != null && authentication.getPrincipal() instanceof Caller caller) {
+            caller.sent((HttpServletRequest) request);
+        }
+        chain.doFilter(request, response);
     }
 
     @Bean

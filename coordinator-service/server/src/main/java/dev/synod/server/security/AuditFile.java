@@ -40,6 +40,7 @@ final class AuditFile implements AutoCloseable {
     private static final long REPORT_EVERY = Duration.ofMinutes(1).toNanos();
 
     private final Path file;
+    private final StrangerBudget strangers;
     private final ContextBase context = new ContextBase();
     private final AsyncAppenderBase<String> queue = new AsyncAppenderBase<>();
     private final AtomicLong lost = new AtomicLong();
@@ -51,6 +52,7 @@ final class AuditFile implements AutoCloseable {
             throw new IllegalArgumentException("synod.audit.file is " + file + ", which is not a regular file");
         }
         this.file = file;
+        strangers = new StrangerBudget(settings, System::nanoTime);
         context.setName("audit");
         var written = new CountingAppender();
         written.setContext(context);
@@ -83,6 +85,20 @@ final class AuditFile implements AutoCloseable {
 
     /** Adds a line, without waiting. */
     void write(String line) {
+        strangers.callerWrote(line.length());
+        add(line);
+    }
+
+    /** As {@link #write}, for a request without an authenticated caller. Anybody can cause such lines. */
+    void writeOfStranger(String line) {
+        if (strangers.take(line.length())) {
+            add(line);
+        } else {
+            lose();
+        }
+    }
+
+    private void add(String line) {
         if (queue.getRemainingCapacity() < SPARE) {
             lose();
         } else {
@@ -91,7 +107,7 @@ final class AuditFile implements AutoCloseable {
     }
 
     /** Counts a line that is not written. */
-    void lose() {
+    private void lose() {
         long total = lost.incrementAndGet();
         long last = reported.get();
         long now = System.nanoTime();

@@ -12,9 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import org.springframework.core.env.Environment;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,16 +30,14 @@ public final class AuditFilter extends HttpFilter {
     private static final String STREAM = "/stream";
     private static final int LONGEST_PATH = 500;
 
-    /** Others could use up the size of the log without credentials, and so make it forget. */
-    private static final int STRANGERS_PER_SECOND = 20;
-
     private final transient JsonMapper mapper;
     private final transient Optional<AuditFile> file;
     private final boolean reads;
-    private final AtomicLong second = new AtomicLong();
-    private final AtomicInteger strangers = new AtomicInteger();
+    private final boolean knowsCallers;
 
-    public AuditFilter(AuditSettings settings, JsonMapper mapper) {
+    /** @param environment says whether callers must authenticate */
+    public AuditFilter(AuditSettings settings, JsonMapper mapper, Environment environment) {
+        this.knowsCallers = environment.containsProperty(ApiSecurityConfiguration.FILE);
         this.mapper = mapper;
         this.file = settings.file().map(path -> new AuditFile(path, settings));
         this.reads = settings.reads();
@@ -102,13 +98,10 @@ public final class AuditFilter extends HttpFilter {
         if (isAllowed && isRead && !reads) {
             return;
         }
-        if (status == HttpServletResponse.SC_UNAUTHORIZED && isFlood()) {
-            file.ifPresent(AuditFile::lose);
-            return;
-        }
+        boolean isStranger = knowsCallers && !Caller.hasSent(request);
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("time", Instant.now().toString());
-        if (status != HttpServletResponse.SC_UNAUTHORIZED) {
+        if (!isStranger) {
             line.put("caller", Caller.of(request).name());
         }
         line.put("from", request.getRemoteAddr());
@@ -123,15 +116,8 @@ public final class AuditFilter extends HttpFilter {
         line.put("status", status);
         Optional.ofNullable(response.getHeader("Synod-Position"))
                 .ifPresent(position -> line.put("position", Long.parseLong(position)));
-        file.ifPresent(written -> written.write(mapper.writeValueAsString(line)));
-    }
-
-    private boolean isFlood() {
-        long now = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
-        if (second.getAndSet(now) != now) {
-            strangers.set(0);
-        }
-        return strangers.incrementAndGet() > STRANGERS_PER_SECOND;
+        String text = mapper.writeValueAsString(line);
+        file.ifPresent(isStranger ? written -> written.writeOfStranger(text) : written -> written.write(text));
     }
 
     private static Optional<Operation> operation(HttpServletRequest request) {

@@ -29,7 +29,6 @@ final class AuthorizationInterceptor implements HandlerInterceptor {
         }
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         Caller caller = caller(authentication);
-        caller.sent(request);
         request.setAttribute(RequestContexts.REQUESTER, requester(caller, required, request));
         if (authentication != null && authentication.getCredentials() instanceof Permission permission) {
             request.setAttribute(Permission.ATTRIBUTE, permission);

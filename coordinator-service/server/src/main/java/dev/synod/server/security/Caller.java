@@ -25,6 +25,11 @@ public record Caller(String name, List<Right> rights) {
         return request.getAttribute(ATTRIBUTE) instanceof Caller caller ? caller : ANYBODY;
     }
 
+    /** Whether a caller was authenticated for this request. */
+    static boolean hasSent(HttpServletRequest request) {
+        return request.getAttribute(ATTRIBUTE) instanceof Caller;
+    }
+
     /** Stores this caller in the request. */
     public void sent(HttpServletRequest request) {
         request.setAttribute(ATTRIBUTE, this);

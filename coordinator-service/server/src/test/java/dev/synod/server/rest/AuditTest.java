@@ -108,6 +108,20 @@ class AuditTest {
         }
     }
 
+    @Test
+    void namesNoCallerIfNobodyWasAuthenticated() {
+        http.send(http.to("/v1/%0a-odd").GET()).is(400);
+
+        assertThat(line("/v1/%0a-odd").has("caller")).isFalse();
+    }
+
+    @Test
+    void namesTheCallerOfARequestThatReachedNoEndpoint() {
+        http.send(with(SECRET, http.to("/v1/nothing-here").GET())).is(404);
+
+        assertThat(line("/v1/nothing-here").path("caller").asString()).isEqualTo("shop");
+    }
+
     private static JsonNode line(String path) {
         Eventually.await("a line for " + path, () -> find(path).isPresent());
         return find(path).orElseThrow();

@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,44 @@ class AuditFileTest {
         }
 
         assertThat(Files.readAllLines(path)).containsExactly("a", "ä");
+    }
+
+    @Test
+    void strangersCannotMakeItForgetAndHaveRoomAgainAfterLinesOfCallers() throws IOException {
+        var path = directory.resolve("audit.jsonl");
+        try (var file = open(path, DataSize.ofMegabytes(1))) {
+            file.write("a lock was broken");
+            for (int i = 0; i < 2_000; i++) {
+                file.writeOfStranger(LINE);
+            }
+            for (int i = 0; i < 150; i++) {
+                file.write("y".repeat(999));
+            }
+            file.writeOfStranger("a wrong token, " + LINE);
+        }
+
+        try (var files = Files.list(directory)) {
+            var all = new ArrayList<String>();
+            for (var each : files.toList()) {
+                all.addAll(Files.readAllLines(each));
+            }
+            assertThat(all.stream().map(line -> line.substring(0, 13))).contains("a lock was br", "a wrong token");
+            assertThat(all.stream().filter(LINE::equals).count()).isEqualTo(10);
+        }
+    }
+
+    @Test
+    void strangersHaveRoomAgainAfterSomeTimeToo() {
+        var nanos = new AtomicLong();
+        var settings = new AuditSettings(Optional.empty(), true, DataSize.ofBytes(1_000_000), Duration.ofDays(100));
+        var budget = new StrangerBudget(settings, nanos::get);
+        assertThat(budget.take(10_000)).isTrue();
+        assertThat(budget.take(1)).isFalse();
+
+        nanos.set(Duration.ofDays(1).toNanos());
+
+        assertThat(budget.take(1_001)).isFalse();
+        assertThat(budget.take(999)).isTrue();
     }
 
     @Test
