@@ -40,6 +40,7 @@ import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,7 +65,7 @@ public final class EmbeddedSynodClient implements SynodClient {
         sessions = new SessionService(node);
         locks = new LockService(node);
         elections = new ElectionService(node);
-        runs = new RunService(node);
+        runs = new RunService(node, InstantSource.system());
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
     }
 

@@ -12,7 +12,10 @@ public enum Rules {
     ROOM_FROM_ALL_TOPICS,
 
     /** New events are also accepted if the decree has removed as much as they add, and more is left to remove. */
-    ROOM_FOR_ITSELF;
+    ROOM_FOR_ITSELF,
+
+    /** The names of deleted jobs and topics take only a part of the memory. */
+    FEW_FORMER_NAMES;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

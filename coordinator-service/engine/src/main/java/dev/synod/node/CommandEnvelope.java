@@ -54,6 +54,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.FEW_FORMER_NAMES) {
+            return Rules.FEW_FORMER_NAMES;
+        }
         if (level >= FeatureLevel.ROOM_FOR_ITSELF) {
             return Rules.ROOM_FOR_ITSELF;
         }

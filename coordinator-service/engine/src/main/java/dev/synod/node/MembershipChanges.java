@@ -177,7 +177,7 @@ final class MembershipChanges {
             return Optional.of("node " + to.get() + " is not a voter; voters are " + voters);
         }
         if (to.isPresent() && !inTouch.test(to.get())) {
-            return Optional.of("node " + to.get() + " is not reachable. Start it first");
+            return Optional.of("node " + to.get() + " is not reachable. Start it first; if it runs, its log says why");
         }
         return consensus.isAlone()
                 ? Optional.of("node " + settings.self() + " is the only voter, so no node can take over")

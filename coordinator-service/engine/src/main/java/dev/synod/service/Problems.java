@@ -155,6 +155,14 @@ public final class Problems {
                 Map.of("run", run.map(ApiMapper::run)));
     }
 
+    /** Words the refusal of a claim as that of a deletion, and keeps its run. */
+    static Problem jobRuns(Problem claimed) {
+        return Problem.of(
+                ProblemType.ALREADY_CLAIMED,
+                "The run in the field run is claimed. Pause the job, and delete it when that run has ended.",
+                claimed.fields());
+    }
+
     private static Problem jobPaused(PauseView pause) {
         return Problem.of(
                 ProblemType.JOB_PAUSED,

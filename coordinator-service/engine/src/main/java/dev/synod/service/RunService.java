@@ -5,6 +5,7 @@ import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
+import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.coordination.Command;
@@ -15,7 +16,11 @@ import dev.synod.coordination.RunView.Verdict;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.Answer;
+import dev.synod.service.RequestContext.Consistency;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,15 +35,24 @@ public final class RunService {
     private static final int MOST_ATTEMPTS = 1_000;
     private static final int NORMAL_ATTEMPTS = 3;
 
+    /** A firing is in the future if it is so far ahead of this node's clock. */
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
+    /** The most deleted jobs with a firing in the future. The state stores several times as many. */
+    private static final int MOST_IN_FUTURE = 1_000;
+
     private static final Listing<JobView> JOBS = new Listing<>(
             state -> state::jobs,
             job -> job.name().text(),
             Map.of("run", Comparator.comparing(RunService::newestClaim).reversed()));
 
     private final NodeClient node;
+    private final InstantSource clock;
 
-    public RunService(NodeClient node) {
+    /** @param clock only limits claims for the future; it never decides who runs a firing */
+    public RunService(NodeClient node, InstantSource clock) {
         this.node = node;
+        this.clock = clock;
     }
 
     /** Lists the jobs that have stored runs or are paused, by name. */
@@ -56,7 +70,12 @@ public final class RunService {
         var fields = new RequestValidation();
         var name = fields.read("job", job, JobName::new);
         fields.check();
-        return node.command(new Command.DeleteJob(name.orElseThrow()), request);
+        return switch (node.command(new Command.DeleteJob(name.orElseThrow()), request)) {
+            case Result.Failed<Result.Done>(var problem, var position, var known)
+                    when problem.type().equals(ProblemType.ALREADY_CLAIMED.urn()) ->
+                new Result.Failed<>(Problems.jobRuns(problem), position, known);
+            case Result<Result.Done> other -> other;
+        };
     }
 
     /**
@@ -122,7 +141,31 @@ public final class RunService {
                 runner,
                 attempts.orElseThrow(),
                 body.overlap().orElse(true) ? Command.Overlap.ALLOWED : Command.Overlap.REFUSED);
-        return node.command(SessionChoice.opening(open, claim), RunService::found, request);
+        return refusalOfFuture(claim, request)
+                .orElseGet(() -> node.command(SessionChoice.opening(open, claim), RunService::found, request));
+    }
+
+    /**
+     * If the state forgets a deleted job, that job's newest firing holds for all new jobs. It forgets the earliest
+     * first, so it is enough to keep the number of those in the future small.
+     */
+    private Optional<Result<Run>> refusalOfFuture(Command.ClaimRun claim, RequestContext request) {
+        var future = clock.instant().plus(CLOCK_SKEW);
+        if (!claim.firing().isAfter(future)) {
+            return Optional.empty();
+        }
+        var isTooMany = node.read(
+                Consistency.LINEARIZABLE,
+                state -> state.run(claim.job(), claim.firing()).isEmpty()
+                        && state.deletedJobsAfter(future, MOST_IN_FUTURE) == MOST_IN_FUTURE,
+                request);
+        if (isTooMany instanceof Answer.Done<Boolean> known && !known.value()) {
+            return Optional.empty();
+        }
+        var refusal = new Outcome.QuotaReached("This firing is more than a minute in the future, and " + MOST_IN_FUTURE
+                + " deleted jobs have run such firings. Claim it when it is due, and check the clocks of the"
+                + " application and of this node.");
+        return Optional.of(node.result(isTooMany, request, (yes, at) -> new Result.Failed<>(Problems.of(refusal), at)));
     }
 
     /** Records how a run ended. A finished run cannot be claimed again. */

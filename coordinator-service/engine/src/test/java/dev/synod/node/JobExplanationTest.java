@@ -5,6 +5,7 @@ import static dev.synod.node.People.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.PauseRequest;
+import dev.synod.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -136,5 +137,16 @@ class JobExplanationTest {
         assertThat(codes(people.whyJob("invoices", Optional.of(firing.plusSeconds(60))))).containsExactly("not-due");
         assertThat(codes(people.whyJob("invoices", Optional.of(firing.minusSeconds(60)))))
                 .containsExactly("no-longer-stored");
+    }
+
+    @Test
+    void aJobThatRunsSaysWhyItIsNotDeleted() {
+        people.claim("busy", people.now(), people.session("runner"));
+
+        assertThat(people.runs().delete("busy", people.request()))
+                .isInstanceOfSatisfying(Result.Failed.class, refused -> {
+                    assertThat(refused.problem().detail()).contains("delete it when that run has ended");
+                    assertThat(refused.problem().fields()).containsKey("run");
+                });
     }
 }

@@ -82,7 +82,7 @@ final class People {
     }
 
     RunService runs() {
-        return new RunService(client());
+        return new RunService(client(), this::now);
     }
 
     SessionService sessions() {

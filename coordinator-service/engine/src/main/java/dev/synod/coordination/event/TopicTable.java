@@ -274,6 +274,7 @@ public final class TopicTable {
      * @param components how many processes the publisher knows
      */
     public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
+        former.trim(rules);
         long bytes = EventSize.of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (!meter.isFullForEvents(bytes)) {

@@ -1,7 +1,6 @@
 package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
-import dev.synod.api.clock.VectorClock;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.ElectionView;
@@ -86,7 +85,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.ROOM_FOR_ITSELF);
+        return apply(position, at, command, Rules.FEW_FORMER_NAMES);
     }
 
     /**
@@ -336,6 +335,11 @@ public final class CoordinationState {
         return runs.before(job, before, limit);
     }
 
+    /** Returns how many deleted jobs have run a firing after this one, but at most {@code most}. */
+    public int deletedJobsAfter(Instant firing, int most) {
+        return runs.former().countAbove(firing, most);
+    }
+
     /** Returns the topics with their events. Callers must only read them. */
     public TopicTable topics() {
         return publishing.topics();
@@ -374,14 +378,7 @@ public final class CoordinationState {
      * processes, but no session that this node may not have heard of yet.
      */
     public CausalContext known(CausalContext told, List<StampedEvent> read) {
-        CausalContext known = CausalContext.EMPTY;
-        for (StampedEvent event : read) {
-            known = known.union(event.stamp().context());
-        }
-        CausalContext both = told.union(known);
-        VectorClock live = processes.live(both).vector();
-        VectorClock vector = both.vector().retain(name -> live.of(name) > 0 || sessions.mayPublish(name, applied));
-        return processes.shortened(new CausalContext(both.lamport(), vector), "");
+        return publishing.known(told, read, applied);
     }
 
     /**

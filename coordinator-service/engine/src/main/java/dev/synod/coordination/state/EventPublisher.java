@@ -2,6 +2,7 @@ package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
+import dev.synod.api.clock.VectorClock;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
@@ -198,6 +199,18 @@ final class EventPublisher {
         }
         transition.tell(new StateChange.TopicGrew(asked.topic()));
         return List.copyOf(published);
+    }
+
+    /** See {@link CoordinationState#known}. */
+    CausalContext known(CausalContext told, List<StampedEvent> read, Position applied) {
+        CausalContext known = CausalContext.EMPTY;
+        for (StampedEvent event : read) {
+            known = known.union(event.stamp().context());
+        }
+        CausalContext both = told.union(known);
+        VectorClock live = processes.live(both).vector();
+        VectorClock vector = both.vector().retain(name -> live.of(name) > 0 || sessions.mayPublish(name, applied));
+        return processes.shortened(new CausalContext(both.lamport(), vector), "");
     }
 
     Supplier<Outcome> putCursor(Command.PutCursor asked) {

@@ -93,7 +93,6 @@ import tools.jackson.databind.type.LogicalType;
     LockService.class,
     SessionService.class,
     ElectionService.class,
-    RunService.class,
     SessionController.class,
     HoldController.class,
     LockController.class,
@@ -134,6 +133,11 @@ public class RestConfiguration {
     @Bean
     ExplanationService explanations(NodeClient node) {
         return new ExplanationService(node, InstantSource.system());
+    }
+
+    @Bean
+    RunService runService(NodeClient node) {
+        return new RunService(node, InstantSource.system());
     }
 
     @Bean
