@@ -3,13 +3,11 @@ package dev.synod.api;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads and writes durations such as {@code "250ms"}, {@code "10s"} and {@code "1h"}; also reads {@code "PT10S"}. */
 public final class DurationText {
 
-    private static final Pattern UNITS = Pattern.compile("([0-9]{1,18})(ms|s|m|h)");
+    private static final int MOST_DIGITS = 18;
     private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
     private static final String REMEDY =
             "must be a whole number with ms, s, m or h, such as \"250ms\" or \"10s\", or ISO-8601 such as \"PT10S\"";
@@ -22,10 +20,13 @@ public final class DurationText {
      * @throws IllegalArgumentException if the text is no such duration. The message says what to write
      */
     public static Duration parse(String text) {
-        Matcher units = UNITS.matcher(text);
+        int digits = 0; // no pattern: each request for a lock comes here, and patterns take long to compile
+        while (digits < Math.min(text.length(), MOST_DIGITS) && isDigit(text.charAt(digits))) {
+            digits++;
+        }
         try {
-            Duration duration = units.matches()
-                    ? inUnits(Long.parseLong(units.group(1)), units.group(2))
+            Duration duration = digits > 0
+                    ? inUnits(Long.parseLong(text, 0, digits, 10), text.substring(digits))
                     : Duration.parse(text);
             boolean isWhole = duration.truncatedTo(ChronoUnit.MILLIS).equals(duration);
             if (duration.isNegative() || duration.compareTo(LONGEST) > 0 || !isWhole) {
@@ -55,7 +56,12 @@ public final class DurationText {
             case "ms" -> Duration.ofMillis(number);
             case "s" -> Duration.ofSeconds(number);
             case "m" -> Duration.ofMinutes(number);
-            default -> Duration.ofHours(number);
+            case "h" -> Duration.ofHours(number);
+            default -> throw new IllegalArgumentException(REMEDY);
         };
+    }
+
+    private static boolean isDigit(char character) {
+        return character >= '0' && character <= '9';
     }
 }

@@ -1,6 +1,8 @@
 package dev.synod.client.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.synod.api.Hold;
+import dev.synod.api.HoldRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.client.SynodException;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,17 +30,30 @@ final class Json {
             .build();
 
     String text(Object value) {
-        return mapper.writeValueAsString(value);
+        return value instanceof HoldRequest request
+                ? HoldJson.text(request, mapper::writeValueAsString)
+                : mapper.writeValueAsString(value);
+    }
+
+    Hold hold(HttpAnswer answer) {
+        try (var in = mapper.tokenStreamFactory().createParser(ObjectReadContext.empty(), answer.body())) {
+            return HoldJson.read(in);
+        } catch (RuntimeException quoting) {
+            throw invalid(Hold.class);
+        }
     }
 
     <T> T read(HttpAnswer answer, Class<T> type) {
         try {
             return mapper.readValue(answer.body(), type);
         } catch (JacksonException quoting) {
-            // Without the cause: its message quotes the answer, which may come from another server and contain the
-            // token.
-            throw new SynodException.UnknownOutcome("Synod's answer is not a valid " + type.getSimpleName());
+            throw invalid(type);
         }
+    }
+
+    /** Has no cause: its message would quote the answer, which may come from another server and contain the token. */
+    private static SynodException invalid(Class<?> type) {
+        return new SynodException.UnknownOutcome("Synod's answer is not a valid " + type.getSimpleName());
     }
 
     /**
