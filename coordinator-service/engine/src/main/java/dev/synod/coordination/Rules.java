@@ -14,8 +14,8 @@ public enum Rules {
     /** New events are also accepted if the decree has removed as much as they add, and more is left to remove. */
     ROOM_FOR_ITSELF,
 
-    /** The names of deleted jobs and topics take only a part of the memory. */
-    FEW_FORMER_NAMES;
+    /** If memory is short, the state forgets what it keeps of locks, elections, jobs and topics that are gone. */
+    REMNANTS_MAKE_ROOM;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

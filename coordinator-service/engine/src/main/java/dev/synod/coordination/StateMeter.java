@@ -58,7 +58,7 @@ public final class StateMeter {
 
         /** The percentage of {@link #limitOfEvents} that new events cannot get, even if all old ones make room. */
         public long percentDeniedToEvents() {
-            return 100 * (used - spare) / limitOfEvents();
+            return 100 * (used - spare) / Math.max(1, limitOfEvents());
         }
     }
 

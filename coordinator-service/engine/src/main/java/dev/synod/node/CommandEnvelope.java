@@ -54,8 +54,8 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
-        if (level >= FeatureLevel.FEW_FORMER_NAMES) {
-            return Rules.FEW_FORMER_NAMES;
+        if (level >= FeatureLevel.REMNANTS_MAKE_ROOM) {
+            return Rules.REMNANTS_MAKE_ROOM;
         }
         if (level >= FeatureLevel.ROOM_FOR_ITSELF) {
             return Rules.ROOM_FOR_ITSELF;

@@ -38,7 +38,7 @@ public final class RunService {
     /** A firing is in the future if it is so far ahead of this node's clock. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /** The most deleted jobs with a firing in the future. The state stores several times as many. */
+    /** The most deleted jobs with a firing in the future. The state cannot forget them before that time. */
     private static final int MOST_IN_FUTURE = 1_000;
 
     private static final Listing<JobView> JOBS = new Listing<>(
@@ -146,8 +146,8 @@ public final class RunService {
     }
 
     /**
-     * If the state forgets a deleted job, that job's newest firing holds for all new jobs. It forgets the earliest
-     * first, so it is enough to keep the number of those in the future small.
+     * If the state forgets a deleted job, that job's newest firing holds for all new jobs. So those in the future must
+     * stay so few that it never has to forget one.
      */
     private Optional<Result<Run>> refusalOfFuture(Command.ClaimRun claim, RequestContext request) {
         var future = clock.instant().plus(CLOCK_SKEW);

@@ -202,7 +202,7 @@ class UpgradeTest {
                         Rules.FIRST,
                         Rules.ROOM_FROM_ALL_TOPICS,
                         Rules.ROOM_FOR_ITSELF,
-                        Rules.FEW_FORMER_NAMES);
+                        Rules.REMNANTS_MAKE_ROOM);
     }
 
     @Test

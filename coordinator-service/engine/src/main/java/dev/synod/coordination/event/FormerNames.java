@@ -1,6 +1,5 @@
 package dev.synod.coordination.event;
 
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
@@ -17,8 +16,8 @@ import java.util.function.Function;
  * Stores what must remain of deleted topics, or of deleted jobs: the name, and the highest mark that was reached under
  * it. If the name is used again, it continues above that mark.
  *
- * <p>If there are too many names, or they take too much memory, the one with the lowest mark is forgotten. Its mark
- * then holds for all names that are not stored. A single very high mark therefore affects no other name.
+ * <p>If there are too many names, or memory is short, the one with the lowest mark is forgotten. Its mark then holds
+ * for all names that are not stored. A single very high mark therefore affects no other name.
  *
  * <p>Spec: {@code Runs.tla}, {@code GiveUp}.
  *
@@ -29,15 +28,6 @@ public final class FormerNames<M extends Comparable<M>> {
     /** The memory of a name with its mark, without the text. */
     private static final int NAME = 190;
 
-    /** The part of the state's memory that the names may take, one in so many. No request can free it. */
-    private static final int SHARES = 16;
-
-    /** They may always take so many bytes: enough for 4,800 of the longest names. */
-    private static final long LEAST_SHARE = 2L << 20;
-
-    /** The most names that one decree forgets for lack of memory. */
-    private static final int FORGOTTEN_AT_ONCE = 64;
-
     private final int remembered;
     private final StateMeter meter;
     private final NavigableMap<String, M> marks = new TreeMap<>();
@@ -46,8 +36,6 @@ public final class FormerNames<M extends Comparable<M>> {
 
     /** The mark of all names that are not stored; empty if none was ever forgotten. */
     private Optional<M> bar = Optional.empty();
-
-    private long taken;
 
     private record Former<M>(M mark, String name) {}
 
@@ -62,25 +50,26 @@ public final class FormerNames<M extends Comparable<M>> {
         take(name);
         put(name, mark);
         if (marks.size() > remembered) {
-            forgetLowest();
+            forget(lowestFirst.first());
         }
     }
 
-    /** Forgets some names if all take more than their part of the memory. Call this before a name is added or used. */
-    public void trim(Rules rules) {
-        if (rules.includes(Rules.FEW_FORMER_NAMES)) {
-            long share = Math.max(LEAST_SHARE, meter.limit() / SHARES);
-            for (int i = 0; i < FORGOTTEN_AT_ONCE && taken > share; i++) {
-                meter.work(1);
-                forgetLowest();
-            }
+    /** Forgets the name with the lowest mark, unless that is above {@code highest}. Returns whether it did. */
+    public boolean forgetLowest(M highest) {
+        boolean may = !lowestFirst.isEmpty() && lowestFirst.first().mark().compareTo(highest) <= 0;
+        if (may) {
+            forget(lowestFirst.first());
         }
+        return may;
     }
 
-    private void forgetLowest() {
-        Former<M> lowest = lowestFirst.first();
+    private void forget(Former<M> lowest) {
         take(lowest.name());
         bar = bar.filter(higher -> higher.compareTo(lowest.mark()) > 0).or(() -> Optional.of(lowest.mark()));
+    }
+
+    public int count() {
+        return marks.size();
     }
 
     /** Returns how many stored names have a higher mark than this, but at most {@code most}. */
@@ -96,7 +85,6 @@ public final class FormerNames<M extends Comparable<M>> {
     private void put(String name, M mark) {
         marks.put(name, mark);
         lowestFirst.add(new Former<>(mark, name));
-        taken += size(name);
         meter.grow(size(name));
     }
 
@@ -111,7 +99,6 @@ public final class FormerNames<M extends Comparable<M>> {
         M own = marks.remove(name);
         if (own != null) {
             lowestFirst.remove(new Former<>(own, name));
-            taken -= size(name);
             meter.shrink(size(name));
         }
         return mark;

@@ -86,13 +86,13 @@ public final class TopicTable {
     /** How many events of the cluster itself were trimmed before they were archived. */
     private long missed;
 
-    /** @param formerNames how many names of deleted topics are stored */
-    public TopicTable(EventLimits bounds, ProcessTable processes, StateMeter meter, int formerNames) {
+    /** @param former stores the names of deleted topics */
+    public TopicTable(EventLimits bounds, ProcessTable processes, StateMeter meter, FormerNames<Long> former) {
         this.bounds = bounds;
         this.processes = processes;
         this.meter = meter;
         spare = new SpareEvents(meter);
-        former = new FormerNames<>(formerNames, meter);
+        this.former = former;
         window = new Window(bounds.windowEvents(), bounds.windowBytes());
     }
 
@@ -274,7 +274,6 @@ public final class TopicTable {
      * @param components how many processes the publisher knows
      */
     public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
-        former.trim(rules);
         long bytes = EventSize.of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (!meter.isFullForEvents(bytes)) {

@@ -62,6 +62,7 @@ public final class CoordinationState {
     private final EventPublisher publishing;
     private final ProcessTable processes;
     private final SessionViews views;
+    private final Remnants remnants;
     private Position applied = Position.ZERO;
     /** The wall-clock time of the last command. Decrees of the cluster itself have none. */
     private Instant wall = Instant.ofEpochSecond(0);
@@ -81,23 +82,25 @@ public final class CoordinationState {
         runs = new RunTable(quotas, sessions);
         publishing = new EventPublisher(quotas.events(), sessions, processes);
         views = new SessionViews(locks);
+        remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
     }
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.FEW_FORMER_NAMES);
+        return apply(position, at, command, Rules.REMNANTS_MAKE_ROOM);
     }
 
     /**
      * Applies a command.
      *
      * @param position the command's position, after that of every earlier command; decrees without a command leave gaps
-     * @param at wall-clock time of the decree; for people to read, it decides nothing
+     * @param at wall-clock time of the decree; it decides only what is old enough to be forgotten
      */
     public ApplyResult apply(Position position, Instant at, Command command, Rules rules) {
         wall = at;
         Transition transition = begin(position);
         transition.follow(rules);
+        remnants.makeRoom(transition);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
         endDecree(transition);

@@ -239,10 +239,19 @@ final class ElectionTable {
         idle.put(election.name(), election.position());
         sessions.meter().grow(EntrySizes.idle(election.name()));
         if (idle.size() > quotas.elections().idle()) {
-            ElectionName oldest = idle.keySet().iterator().next();
-            idle.remove(oldest);
-            sessions.meter().shrink(EntrySizes.idle(oldest));
+            forgetOldestIdle();
         }
+    }
+
+    /** Returns false if no election is idle. */
+    boolean forgetOldestIdle() {
+        if (idle.isEmpty()) {
+            return false;
+        }
+        ElectionName oldest = idle.keySet().iterator().next();
+        idle.remove(oldest);
+        sessions.meter().shrink(EntrySizes.idle(oldest));
+        return true;
     }
 
     /** Returns the election, also if it has no candidates. */

@@ -12,6 +12,7 @@ import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.CursorTable;
 import dev.synod.coordination.event.EventLimits;
+import dev.synod.coordination.event.FormerNames;
 import dev.synod.coordination.event.ProcessTable;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.EventId;
@@ -31,6 +32,7 @@ final class EventPublisher {
     private final EventLimits bounds;
     private final SessionTable sessions;
     private final ProcessTable processes;
+    private final FormerNames<Long> former;
     private final TopicTable topics;
     private final CursorTable cursors;
 
@@ -38,8 +40,14 @@ final class EventPublisher {
         this.bounds = bounds;
         this.sessions = sessions;
         this.processes = processes;
-        topics = new TopicTable(bounds, processes, sessions.meter(), sessions.quotas().formerNames());
+        former = new FormerNames<>(sessions.quotas().formerNames(), sessions.meter());
+        topics = new TopicTable(bounds, processes, sessions.meter(), former);
         cursors = new CursorTable(sessions.meter());
+    }
+
+    /** The names of deleted topics. */
+    FormerNames<Long> former() {
+        return former;
     }
 
     TopicTable topics() {

@@ -52,7 +52,7 @@ final class ReleaseContexts<N> {
         }
         put(name, context);
         meter.grow(EntrySizes.left(name.toString()));
-        forgetOldest(contexts.size() + withoutProcesses.size() > remembered ? 1 : 0);
+        forgetOldest(count() > remembered ? 1 : 0);
         forgetOldest(meter.isFull() ? FORGOTTEN_AT_ONCE : 0);
         while (characters > CHARACTERS_EACH * remembered) {
             N oldest = contexts.keySet().iterator().next();
@@ -70,10 +70,23 @@ final class ReleaseContexts<N> {
     }
 
     private void forgetOldest(int most) {
-        for (int i = 0; i < most && !(contexts.isEmpty() && withoutProcesses.isEmpty()); i++) {
-            var oldest = withoutProcesses.isEmpty() ? contexts : withoutProcesses;
-            meter.remove(take(oldest.keySet().iterator().next()));
+        for (int i = 0; i < most; i++) {
+            forgetOldest();
         }
+    }
+
+    /** Returns false if there is none. */
+    boolean forgetOldest() {
+        var oldest = withoutProcesses.isEmpty() ? contexts : withoutProcesses;
+        if (oldest.isEmpty()) {
+            return false;
+        }
+        meter.remove(take(oldest.keySet().iterator().next()));
+        return true;
+    }
+
+    int count() {
+        return contexts.size() + withoutProcesses.size();
     }
 
     /** Removes and returns the context of a lock or election that is stored again. The meter goes on counting it. */
@@ -115,8 +128,7 @@ final class ReleaseContexts<N> {
     void read(Reader in, Function<Reader, N> name) {
         read(in, name, withoutProcesses::put);
         read(in, name, this::put);
-        boolean isFull = contexts.size() + withoutProcesses.size() > remembered
-                || characters > CHARACTERS_EACH * remembered;
+        boolean isFull = count() > remembered || characters > CHARACTERS_EACH * remembered;
         if (isFull || withoutProcesses.keySet().stream().anyMatch(contexts::containsKey)) {
             throw Reader.malformed("too many contexts left behind, or one twice");
         }

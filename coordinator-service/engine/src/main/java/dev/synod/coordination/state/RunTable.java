@@ -116,7 +116,6 @@ final class RunTable {
             return () -> sessions.notOpen(asked.session());
         }
         transition.concern(session.get());
-        former.trim(transition.rules());
         Optional<RunView> run = find(asked.job(), asked.firing());
         Optional<PauseView> pause = pauses.find(asked.job());
         if (pause.isPresent() && run.filter(known -> isOwn(asked, known)).isEmpty()) {

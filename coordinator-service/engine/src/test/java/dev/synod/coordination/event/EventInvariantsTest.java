@@ -29,8 +29,9 @@ class EventInvariantsTest {
     private static final EventDraft DRAFT = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), List.of());
 
     private final ProcessTable processes = new ProcessTable(99);
+    private final StateMeter meter = new StateMeter(processes::bytes);
     private final TopicTable topics =
-            new TopicTable(EventLimits.STANDARD, processes, new StateMeter(processes::bytes), 10);
+            new TopicTable(EventLimits.STANDARD, processes, meter, new FormerNames<>(10, meter));
     private long slot;
 
     private StampedEvent publish(CausalStamp stamp) {

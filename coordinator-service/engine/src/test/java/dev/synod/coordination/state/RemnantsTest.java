@@ -5,37 +5,47 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.HoldView;
+import dev.synod.coordination.LockMode;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
+import dev.synod.coordination.name.AttemptId;
+import dev.synod.coordination.name.CandidateName;
+import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
+import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** No request frees the memory of deleted names, so they must never fill the state. */
-class FormerNamesTest {
+/** No request frees what is kept of things that are gone, so it must never keep events out. */
+class RemnantsTest {
 
     private static final long LIMIT = 16L << 20;
 
     /** With the longest names, so many need more than the limit. */
     private static final int MANY = 40_000;
 
+    private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
+
     private final CoordinationState state = new CoordinationState();
-    private Rules rules = Rules.FEW_FORMER_NAMES;
+    private Rules rules = Rules.REMNANTS_MAKE_ROOM;
     private long slot;
     private final SessionId session = open();
 
     private Outcome say(Command command) {
-        return state.apply(new Position(++slot), Instant.EPOCH, command, rules).outcome();
+        return state.apply(new Position(++slot), NOW, command, rules).outcome();
     }
 
     private SessionId open() {
@@ -49,8 +59,11 @@ class FormerNamesTest {
     }
 
     private Outcome runAndDelete(int number) {
+        return runAndDelete(number, Instant.ofEpochSecond(number));
+    }
+
+    private Outcome runAndDelete(int number, Instant firing) {
         var job = new JobName(name(number));
-        var firing = Instant.ofEpochSecond(number);
         var claimed = say(new Command.ClaimRun(job, firing, session, "p", 3));
         say(new Command.FinishRun(job, firing, new FencingToken(slot), RunView.Verdict.SUCCEEDED, Optional.empty()));
         say(new Command.DeleteJob(job));
@@ -71,7 +84,7 @@ class FormerNamesTest {
             assertThat(runAndDelete(i)).as("job %d", i).isInstanceOf(Outcome.RunFound.class);
         }
 
-        assertThat(state.memory().used() - state.topics().bytes()).isLessThan(LIMIT / 7);
+        assertThat(publishAndDelete(0)).isInstanceOf(Outcome.Published.class);
         assertThat(runAndDelete(0)).isEqualTo(new Outcome.AlreadyClaimed(Optional.empty()));
         assertThat(CoordinationState.read(ByteBuffer.wrap(state.write())).memory()).isEqualTo(state.memory());
     }
@@ -82,7 +95,6 @@ class FormerNamesTest {
             assertThat(publishAndDelete(i)).as("topic %d", i).isInstanceOf(Outcome.Published.class);
         }
 
-        assertThat(state.memory().used()).isLessThan(LIMIT / 7);
         assertThat(publishAndDelete(0)).isInstanceOfSatisfying(Outcome.Published.class, again ->
                 assertThat(again.events().getFirst().sequence()).isGreaterThan(1));
     }
@@ -95,8 +107,61 @@ class FormerNamesTest {
         }
         assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.QuotaReached.class);
 
-        rules = Rules.FEW_FORMER_NAMES;
+        rules = Rules.REMNANTS_MAKE_ROOM;
 
         assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.Published.class);
+    }
+
+    @Test
+    void noJobIsForgottenWhoseFiringWouldBarNewJobs() {
+        for (int i = 0; i < MANY / 2; i++) {
+            runAndDelete(i, Instant.parse("9999-01-01T00:00:00Z"));
+        }
+
+        assertThat(runAndDelete(MANY, NOW)).isInstanceOf(Outcome.RunFound.class);
+    }
+
+    @Test
+    void releasedLocksLeaveRoomAndTheNewestKeepTheirContexts() {
+        publishAndDelete(0);
+        for (int i = 0; i < MANY; i++) {
+            holdAndRelease(i);
+        }
+
+        assertThat(publishAndDelete(1)).isInstanceOf(Outcome.Published.class);
+        assertThat(holdAndRelease(MANY - 10_000).context().isEmpty()).isFalse();
+        state.check();
+    }
+
+    private HoldView holdAndRelease(int number) {
+        var lock = new LockName(name(number));
+        var hold = new HoldName("h" + slot);
+        say(new Command.Acquire(
+                lock,
+                hold,
+                new Command.Owner.InSession(session),
+                new LockMode.Exclusive(),
+                Duration.ZERO,
+                new Command.Waiting.No(),
+                new AttemptId(slot)));
+        var held = state.lock(lock).holders().getFirst();
+        say(new Command.Release(lock, hold, Optional.empty()));
+        return held;
+    }
+
+    @Test
+    void electionsWithoutCandidatesLeaveRoom() {
+        publishAndDelete(0);
+        for (int i = 0; i < MANY; i++) {
+            var election = new ElectionName(name(i));
+            var candidate = new CandidateName("c");
+            var owner = new Command.Owner.InSession(session);
+            assertThat(say(new Command.EnterElection(election, candidate, owner, "", 0)))
+                    .isInstanceOf(Outcome.Entered.class);
+            say(new Command.Withdraw(election, candidate));
+        }
+
+        assertThat(publishAndDelete(1)).isInstanceOf(Outcome.Published.class);
+        state.check();
     }
 }
