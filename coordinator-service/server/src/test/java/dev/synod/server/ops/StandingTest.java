@@ -202,7 +202,7 @@ class StandingTest {
             show(69, 70, 90, 65, 75);
             assertThat(output.toString())
                     .containsOnlyOnce("the replicated state takes 70 of 100 MB")
-                    .containsOnlyOnce("node=2 the replicated state takes");
+                    .containsOnlyOnce("the replicated state takes");
 
             show(59, 71);
             assertThat(output.toString()).containsOnlyOnce("the replicated state takes 71 of 100 MB");
@@ -214,10 +214,10 @@ class StandingTest {
             log.look();
             assertThat(output.toString()).doesNotContain("little room for events");
 
-            show(45, 49, 41, 46);
+            showWithoutOldEvents(45, 49, 41, 46);
             assertThat(output.toString()).containsOnlyOnce("little room for events").contains("takes 45 MB");
 
-            show(39, 47);
+            showWithoutOldEvents(39, 47);
             assertThat(output.toString()).containsOnlyOnce("takes 47 MB");
         }
 
@@ -232,6 +232,13 @@ class StandingTest {
             log.look();
             assertThat(output.toString())
                     .contains("To raise the limit to 64 MB, give every voter at least 256 MB of heap");
+        }
+
+        private void showWithoutOldEvents(long... percents) {
+            for (long percent : percents) {
+                now = filled(new StateMeter.Memory(percent << 20, 100L << 20, 0));
+                log.look();
+            }
         }
 
         private void show(int... percents) {
@@ -260,7 +267,7 @@ class StandingTest {
 
     /** The state takes so many percent of its limit. */
     private static NodeStatus filled(int percent) {
-        return filled(new StateMeter.Memory(percent * (1L << 20), 100L << 20, 0));
+        return filled(new StateMeter.Memory(percent * (1L << 20), 100L << 20, percent * (1L << 20)));
     }
 
     private static NodeStatus filled(StateMeter.Memory memory) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RenewedLeaseTest {
 
     @ParameterizedTest
-    @CsvSource({"1000, 950", "4000, 2800", "12000, 9400", "60000, 52000"})
+    @CsvSource({"1000, 950", "4000, 2800", "10000, 7833", "12000, 9400", "60000, 52000"})
     void aHolderGivesUpInTimeToStopItsProgram(long ttl, long lasting) {
         assertThat(RenewedLease.lasting(Duration.ofMillis(ttl))).hasMillis(lasting);
     }
