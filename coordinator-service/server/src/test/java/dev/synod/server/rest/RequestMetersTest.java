@@ -9,9 +9,14 @@ import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.TestPropertySource;
 
-/** Does an instance count each request once, and measure those that need not wait? */
+/**
+ * Does an instance count each request once, and measure those that need not wait? An answer can arrive before it is
+ * counted. So this class has its own server, and each test has its own endpoint there.
+ */
 @RestDoorTest
+@TestPropertySource(properties = "synod.test.server=meters")
 class RequestMetersTest {
 
     private static final String HOLD = "/v1/locks/{lock}/holds/{hold}";
@@ -37,15 +42,11 @@ class RequestMetersTest {
     /** The second is answered by Spring MVC. */
     @Test
     void aRequestIsCountedAndMeasuredOnceHoweverItIsAnswered() {
-        double before = requests("GET", "/v1/locks/{lock}");
-        long measuredBefore = measured("GET", "/v1/locks/{lock}");
-
         http.get("/v1/locks/a").is(200);
         http.get("/v1/locks/a%62").is(200);
 
-        // The answer can arrive before it is counted.
-        Eventually.await("both are counted", () -> requests("GET", "/v1/locks/{lock}") == before + 2);
-        Eventually.await("both are measured", () -> measured("GET", "/v1/locks/{lock}") == measuredBefore + 2);
+        Eventually.await("both are counted", () -> requests("GET", "/v1/locks/{lock}") == 2);
+        Eventually.await("both are measured", () -> measured("GET", "/v1/locks/{lock}") == 2);
         assertThat(registry.find("synod.http.request").tag("endpoint", "/v1/locks/{lock}").timers())
                 .allMatch(timer -> timer.max(TimeUnit.SECONDS) > 0 && timer.max(TimeUnit.SECONDS) < 60);
     }
@@ -54,14 +55,12 @@ class RequestMetersTest {
     void aRequestThatWaitsForALockIsCountedAndNotMeasured() {
         String lock = Http.unique("lock");
         http.hold(lock, "first", http.session()).is(200);
-        Eventually.await("the holder is measured", () -> measured("PUT", HOLD) > 0);
-        long measured = measured("PUT", HOLD);
-        double requests = requests("PUT", HOLD);
+        Eventually.await("the holder is measured", () -> measured("PUT", HOLD) == 1);
         String body = "{\"session\":\"" + http.session() + "\",\"wait\":\"100ms\"}";
 
         http.put("/v1/locks/" + lock + "/holds/second", body).is(ProblemType.LOCK_UNAVAILABLE);
 
-        Eventually.await("it is counted", () -> requests("PUT", HOLD) == requests + 1);
-        assertThat(measured("PUT", HOLD)).isEqualTo(measured);
+        Eventually.await("it is counted", () -> requests("PUT", HOLD) == 2);
+        assertThat(measured("PUT", HOLD)).isEqualTo(1);
     }
 }
