@@ -11,6 +11,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.paxos.FeatureLevel;
@@ -166,7 +167,9 @@ class ProblemsTest {
         people.table().kill(others.getLast().status().self());
         people.advance(Duration.ofSeconds(15));
 
-        assertThat(codes(people.problems(president, ReadAccess.ALL)).getFirst()).isEqualTo("no-president");
+        var problem = people.problems(president, ReadAccess.ALL).getFirst();
+        assertThat(problem.code()).isEqualTo("no-president");
+        assertThat(problem.remedy().orElseThrow()).startsWith("Start the voters that are down.");
     }
 
     /** It follows the president like any other, but the cluster would stop if one more voter failed. */
@@ -216,6 +219,19 @@ class ProblemsTest {
             assertThat(problem.code()).isEqualTo("upgrade-unfinished");
             assertThat(problem.remedy()).contains("synod upgrade --finish");
         });
+    }
+
+    @Test
+    void votersThatRunAreNotToBeStarted() {
+        var president = people.table().president();
+        people.table().others(president).forEach(other -> people.table().fillDisk(other.status().self(), true));
+        people.table().wait(president.submit(new Command.BreakLock(new LockName("ledger")), Duration.ofSeconds(5)));
+        people.advance(Duration.ofSeconds(15));
+
+        var problem = people.problems(president, ReadAccess.ALL).getFirst();
+
+        assertThat(problem.code()).isEqualTo("no-president");
+        assertThat(problem.remedy().orElseThrow()).contains("disks may be new or full").doesNotContain("Start");
     }
 
     @Test

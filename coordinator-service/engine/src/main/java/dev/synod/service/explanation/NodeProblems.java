@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -63,7 +64,7 @@ public final class NodeProblems {
      */
     public static List<Item> of(NodeStatus node, SortedMap<NodeId, NodeRelease> releases) {
         var problems = new NodeProblems(node);
-        problems.lookAtPresidency();
+        problems.lookAtPresidency(releases.keySet());
         problems.lookAtStorage();
         problems.lookAtMemory();
         problems.lookAtPeers(releases);
@@ -71,15 +72,14 @@ public final class NodeProblems {
         return problems.found;
     }
 
-    private void lookAtPresidency() {
+    private void lookAtPresidency(Set<NodeId> connected) {
         if (!node.ready() && !InstanceReasons.hasPresident(node)) {
             found.add(new Item(
                     "no-president",
                     Severity.error,
                     "Node " + node.self() + " hears no president. If no node does, locks, elections and publishing do"
                             + " not work.",
-                    Optional.of("Start the voters that are down. Check whether a network policy or a certificate blocks"
-                            + " the peer port (usually 7172). Do not remove members to get a majority."),
+                    Optional.of(remedyForNoPresident(connected) + " Do not remove members to get a majority."),
                     Optional.empty()));
         } else if (!node.ready()) {
             add(
@@ -94,6 +94,15 @@ public final class NodeProblems {
                 "Node " + node.self() + " does not vote: " + why + ".",
                 Optional.empty(),
                 about(node.self()))));
+    }
+
+    private String remedyForNoPresident(Set<NodeId> connected) {
+        var voters = node.membership().configuration().voters().nodes();
+        return connected.containsAll(voters)
+                ? "All voters run, but their disks may be new or full. Read their logs, or run synod doctor --url with"
+                        + " each one's address."
+                : "Start the voters that are down. Check whether a network policy or a certificate blocks the peer"
+                        + " port (usually 7172), and whether a disk is full.";
     }
 
     private void lookAtStorage() {
