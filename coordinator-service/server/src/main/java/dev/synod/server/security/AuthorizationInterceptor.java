@@ -8,7 +8,6 @@ import dev.synod.service.Requester;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.method.HandlerMethod;
@@ -27,8 +26,11 @@ final class AuthorizationInterceptor implements HandlerInterceptor {
         if (required == null) {
             throw new IllegalStateException(endpoint + " has no @RequiresRight");
         }
+        if (!Caller.hasSent(request)) {
+            throw new IllegalStateException("the request has no authenticated caller");
+        }
+        Caller caller = Caller.of(request);
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
-        Caller caller = caller(authentication);
         request.setAttribute(RequestContexts.REQUESTER, requester(caller, required, request));
         if (authentication != null && authentication.getCredentials() instanceof Permission permission) {
             request.setAttribute(Permission.ATTRIBUTE, permission);
@@ -36,13 +38,6 @@ final class AuthorizationInterceptor implements HandlerInterceptor {
         check(caller, required, request);
         RequestContexts.session(request).ifPresent(session -> Authorization.requireSession(caller, session));
         return true;
-    }
-
-    private static Caller caller(@Nullable Authentication authentication) {
-        if (authentication != null && authentication.getPrincipal() instanceof Caller caller) {
-            return caller;
-        }
-        throw new IllegalStateException("the request has no authenticated caller");
     }
 
     private static Requester requester(Caller caller, RequiresRight required, HttpServletRequest request) {
