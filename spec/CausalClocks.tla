@@ -350,6 +350,18 @@ Coarsen(l) ==
   /\ left' = [left EXCEPT ![l] = [Nothing EXCEPT !.lamport = left[l].lamport, !.floor = left[l].lamport]]
   /\ UNCHANGED <<events, clock, knows, ended, retired, through, holder, leaves>>
 
+\* The memory is used up, so a clock gives up all processes but its own.
+Shed(p) ==
+  LET c      == clock[p]
+      others == Named(c) \ {p}
+      n      == FloorAfter(Largest({Cover(q, c.vector[q]) : q \in others}))
+  IN /\ HasFloors
+     /\ others # {}
+     /\ clock' = [clock EXCEPT ![p] = [lamport |-> Max(c.lamport, n),
+                                       vector  |-> [q \in Component |-> IF q \in others THEN 0 ELSE c.vector[q]],
+                                       floor   |-> Max(c.floor, n)]]
+     /\ UNCHANGED <<events, knows, ended, retired, through, holder, left, leaves>>
+
 \* A process ends. Its locks are released, and its clock is gone.
 End(p) ==
   /\ p \notin ended
@@ -377,6 +389,7 @@ Next == \E p \in Process :
           \/ ClaimAll(p)
           \/ \E q \in Component : Claim(p, q)
           \/ \E l \in Lock : Take(p, l) \/ Give(p, l) \/ Coarsen(l)
+          \/ Shed(p)
           \/ End(p)
           \/ Retire(p)
 
