@@ -14,8 +14,11 @@ public enum Rules {
     /** New events are also accepted if the decree has removed as much as they add, and more is left to remove. */
     ROOM_FOR_ITSELF,
 
-    /** If memory is short, the state forgets what it keeps of locks, elections, jobs and topics that are gone. */
-    REMNANTS_MAKE_ROOM;
+    /**
+     * If memory is short, the state forgets what it keeps of locks, elections, jobs and topics that are gone. It also
+     * stores less for the commands that it cannot refuse.
+     */
+    SAVES_MEMORY;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

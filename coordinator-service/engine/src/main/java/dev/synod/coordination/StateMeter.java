@@ -29,6 +29,9 @@ public final class StateMeter {
     /** The memory of the counter for one context. */
     private static final int CONTEXT = 160;
 
+    /** Memory is scarce if events cannot get so many percent of their limit. */
+    private static final int SCARCE = 50;
+
     private final LongSupplier publishers;
     /** How often each distinct causal context is stored. It is counted once. */
     private final Map<CausalContext, Integer> contexts = new LinkedHashMap<>();
@@ -37,6 +40,7 @@ public final class StateMeter {
     private long used;
     private long spare;
     private int steps;
+    private Rules rules = Rules.FIRST;
 
     /** @param publishers how many bytes the processes take that have published */
     public StateMeter(LongSupplier publishers) {
@@ -124,6 +128,21 @@ public final class StateMeter {
         return memory().used() > limit;
     }
 
+    /** Sets the rules of the command that is applied next. */
+    public void follow(Rules ofCommand) {
+        rules = ofCommand;
+    }
+
+    /** Returns whether a command that cannot be refused must do without so many more bytes. */
+    public boolean withholds(long bytes) {
+        return rules.includes(Rules.SAVES_MEMORY) && memory().used() + bytes > limit;
+    }
+
+    /** Returns whether entries must stop growing that would otherwise keep events out. */
+    public boolean isScarce() {
+        return rules.includes(Rules.SAVES_MEMORY) && memory().percentDeniedToEvents() >= SCARCE;
+    }
+
     /** Returns the refusal of a command that would add entries of this size; empty if there is enough memory. */
     public Optional<Outcome> refusal(long bytes) {
         return refusal(bytes, limit, "");
@@ -148,7 +167,8 @@ public final class StateMeter {
         return before + bytes > most
                 ? Optional.of(new Outcome.QuotaReached("The replicated state uses " + before + " of " + most
                         + " bytes, and this request needs " + bytes + " more." + why + " Released locks, closed"
-                        + " sessions, withdrawn candidates, deleted jobs, topics and cursors free memory."))
+                        + " sessions, withdrawn candidates, resumed jobs, and deleted jobs, topics and cursors free"
+                        + " memory."))
                 : Optional.empty();
     }
 

@@ -54,8 +54,8 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
-        if (level >= FeatureLevel.REMNANTS_MAKE_ROOM) {
-            return Rules.REMNANTS_MAKE_ROOM;
+        if (level >= FeatureLevel.SAVES_MEMORY) {
+            return Rules.SAVES_MEMORY;
         }
         if (level >= FeatureLevel.ROOM_FOR_ITSELF) {
             return Rules.ROOM_FOR_ITSELF;

@@ -22,8 +22,8 @@ public final class FeatureLevel {
     /** From this level on, a publish that has freed as much memory as it needs is not refused for lack of memory. */
     public static final int ROOM_FOR_ITSELF = 4;
 
-    /** From this level on, what is kept of locks, elections, jobs and topics that are gone makes room for events. */
-    public static final int REMNANTS_MAKE_ROOM = 5;
+    /** From this level on, a state that is short of memory forgets what is gone, and stores less of the rest. */
+    public static final int SAVES_MEMORY = 5;
 
     /** The highest level that this release supports. */
     public static final int NEWEST = 5;

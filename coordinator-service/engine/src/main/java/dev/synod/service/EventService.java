@@ -7,6 +7,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventRelation;
@@ -31,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -40,7 +42,7 @@ public final class EventService {
     private static final int STREAMED_AT_ONCE = 100;
 
     private static final Listing<TopicView> TOPICS = new Listing<>(
-            state -> state.topics()::page,
+            state -> (prefix, after, limit) -> topics(state, prefix, after, limit),
             topic -> topic.name().text(),
             Map.of("events", Comparator.comparingLong(topic -> -topic.last())));
 
@@ -107,7 +109,7 @@ public final class EventService {
 
     // ---- read
 
-    /** Lists the topics that have ever had an event, by name. */
+    /** Lists the topics that have events or cursors, by name. */
     public Result<TopicPage> topics(PageRequest listing, RequestContext request) {
         return TOPICS.answer(
                 listing,
@@ -117,6 +119,14 @@ public final class EventService {
                         listed.map(topic ->
                                 new Topic(topic.name().text(), topic.events(), topic.first(), topic.last())),
                         listed.next()));
+    }
+
+    /** Cursors take memory also if their topic has no events, so operators must be able to find them. */
+    private static List<TopicView> topics(CoordinationState state, String prefix, String after, int limit) {
+        var found = new TreeMap<TopicName, TopicView>();
+        state.cursors().topics(prefix, after, limit).forEach(name -> found.put(name, state.topics().seen(name)));
+        state.topics().page(prefix, after, limit).forEach(topic -> found.put(topic.name(), topic));
+        return found.values().stream().limit(limit).toList();
     }
 
     /** Reads a topic, oldest event first. If there is no event, waits for the next one, if the request allows it. */
@@ -237,10 +247,23 @@ public final class EventService {
         var found = node.show(
                 fields,
                 request,
-                state -> state.cursor(topic.orElseThrow(), consumer.orElseThrow()),
+                state -> state.cursors().find(topic.orElseThrow(), consumer.orElseThrow()),
                 kept -> kept.map(sequence -> new Cursor(cursor.topic(), cursor.consumer(), sequence)));
         return Result.found(
                 found, Problems.of(ProblemType.NO_SUCH_CONSUMER, "That consumer has no cursor in this topic."));
+    }
+
+    /** Lists all cursors of a topic, by the names of their consumers. There are at most 1,000. */
+    public Result<CursorList> cursors(String topic, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("topic", topic, TopicName::new);
+        return node.show(
+                fields,
+                request,
+                state -> state.cursors().consumers(name.orElseThrow()),
+                found -> new CursorList(found.entrySet().stream()
+                        .map(cursor -> new Cursor(topic, cursor.getKey(), cursor.getValue()))
+                        .toList()));
     }
 
     public Result<Result.Done> forgetCursor(CursorName cursor, RequestContext request) {

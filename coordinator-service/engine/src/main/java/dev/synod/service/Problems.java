@@ -151,7 +151,9 @@ public final class Problems {
                 run.isPresent()
                         ? "The run in the field run is claimed or finished, or has no attempts left. If it is for"
                                 + " another firing, the two must not overlap."
-                        : "The firing is older than the stored runs of this job, so it may have been run already.",
+                        : "The cluster has forgotten a run of this or a later firing, so this one may have been run"
+                                + " already. If that happens to every firing, a client with a wrong clock has claimed"
+                                + " one in the future: give the job another name.",
                 Map.of("run", run.map(ApiMapper::run)));
     }
 

@@ -202,7 +202,7 @@ class UpgradeTest {
                         Rules.FIRST,
                         Rules.ROOM_FROM_ALL_TOPICS,
                         Rules.ROOM_FOR_ITSELF,
-                        Rules.REMNANTS_MAKE_ROOM);
+                        Rules.SAVES_MEMORY);
     }
 
     @Test

@@ -140,8 +140,17 @@ public final class ProcessTable {
      * @param own the process whose clock this becomes, which always keeps its own component; empty if there is none
      */
     public CausalContext merge(CausalContext one, CausalContext other, String own) {
+        return merge(one, other, own, longest);
+    }
+
+    /** As {@link #merge}, but all processes except {@code own} give way to a floor. Spec: {@code Shed}. */
+    public CausalContext mergeToFloor(CausalContext one, CausalContext other, String own) {
+        return merge(one, other, own, 0);
+    }
+
+    private CausalContext merge(CausalContext one, CausalContext other, String own, int room) {
         CausalContext both = live(one).union(live(other));
-        CausalContext known = shortened(both, own);
+        CausalContext known = shortened(both, own, room);
         floor = Math.max(floor, known.vector().floor());
         if (known.equals(one)) {
             return one;
@@ -168,8 +177,13 @@ public final class ProcessTable {
      * all others that this floor covers.
      */
     public CausalContext shortened(CausalContext known, String own) {
+        return shortened(known, own, longest);
+    }
+
+    /** @param room how many characters the components may take. That of {@code own} is kept in any case */
+    private CausalContext shortened(CausalContext known, String own, int room) {
         int length = known.vector().length();
-        if (length <= longest) {
+        if (length <= room) {
             return known;
         }
         var components = new ArrayList<Component>();
@@ -183,7 +197,7 @@ public final class ProcessTable {
         Set<String> covered = new LinkedHashSet<>();
         long lowest = known.vector().floor();
         for (Component oldest : components) {
-            if (length <= longest && oldest.cover > lowest) {
+            if (length <= room && oldest.cover > lowest) {
                 break;
             }
             lowest = Math.max(lowest, oldest.cover);

@@ -24,14 +24,12 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.CursorTable;
 import dev.synod.coordination.event.ProcessTable;
 import dev.synod.coordination.event.TopicTable;
-import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
 import dev.synod.invariant.InvariantViolation;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -87,7 +85,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.REMNANTS_MAKE_ROOM);
+        return apply(position, at, command, Rules.SAVES_MEMORY);
     }
 
     /**
@@ -100,6 +98,7 @@ public final class CoordinationState {
         wall = at;
         Transition transition = begin(position);
         transition.follow(rules);
+        sessions.meter().follow(rules);
         remnants.makeRoom(transition);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
@@ -348,9 +347,9 @@ public final class CoordinationState {
         return publishing.topics();
     }
 
-    /** Returns a consumer's cursor. */
-    public Optional<Long> cursor(TopicName topic, ConsumerName consumer) {
-        return publishing.cursors().find(new CursorTable.Cursor(topic, consumer));
+    /** Returns the cursors of consumers. Callers must only read them. */
+    public CursorTable cursors() {
+        return publishing.cursors();
     }
 
     /** Returns the caller that opened a session; empty if its instance knew no callers, or if it is not open. */

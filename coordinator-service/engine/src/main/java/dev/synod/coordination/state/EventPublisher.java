@@ -227,7 +227,7 @@ final class EventPublisher {
             return () -> new Outcome.BeyondLast(last);
         }
         var cursor = new CursorTable.Cursor(asked.topic(), asked.consumer());
-        Optional<Long> before = cursors.find(cursor);
+        Optional<Long> before = cursors.find(asked.topic(), asked.consumer());
         if (before.isEmpty() && cursors.count() >= bounds.cursors()) {
             return () -> new Outcome.QuotaReached("limit reached: " + bounds.cursors() + " cursors");
         }
@@ -243,7 +243,7 @@ final class EventPublisher {
         if (!isBack || asked.rewind() == Command.Rewind.ALLOWED) {
             cursors.put(cursor, asked.sequence());
         }
-        long stands = cursors.find(cursor).orElseThrow();
+        long stands = cursors.find(asked.topic(), asked.consumer()).orElseThrow();
         return () -> new Outcome.CursorStands(stands);
     }
 

@@ -17,6 +17,9 @@ final class ReleasedHoldIds {
 
     private static final long[] NONE = {};
 
+    /** So many are stored even if memory is scarce. They take 40 KB; 10,000 take 340 KB. */
+    private static final int FEWEST = 1_024;
+
     private final int remembered;
     private final StateMeter meter;
     /** A ring buffer. The oldest is at {@code oldest}. */
@@ -53,7 +56,7 @@ final class ReleasedHoldIds {
         if (remembered == 0) {
             return;
         }
-        if (size == remembered) {
+        if (size == remembered || (size == inOrder.length && size >= FEWEST && meter.isScarce())) {
             takeOut(inOrder[oldest]);
             oldest = (oldest + 1) % inOrder.length;
             size--;

@@ -27,7 +27,7 @@ record Remnants(StateMeter meter, LockTable locks, ElectionTable elections, RunT
 
     /** Call this before each command. If memory is short, forgets some of the kind that has the most. */
     void makeRoom(Transition transition) {
-        if (!transition.rules().includes(Rules.REMNANTS_MAKE_ROOM) || meter.memory().percentDeniedToEvents() < SHORT) {
+        if (!transition.rules().includes(Rules.SAVES_MEMORY) || meter.memory().percentDeniedToEvents() < SHORT) {
             return;
         }
         int left = AT_ONCE;

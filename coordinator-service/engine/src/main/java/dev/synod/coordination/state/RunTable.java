@@ -281,8 +281,11 @@ final class RunTable {
                         : new Outcome.AlreadyClaimed(Optional.of(run));
             case RunView.State.Claimed claim -> {
                 unclaim(run);
+                var detail = sessions.meter().withholds(StateMeter.sizeOf(asked.detail()))
+                        ? Optional.<String>empty()
+                        : asked.detail();
                 RunView finished = put(run, new RunView.State.Finished(
-                        asked.verdict(), asked.detail(), transition.position(), transition.at()));
+                        asked.verdict(), detail, transition.position(), transition.at()));
                 tell("run.finished", finished, transition);
                 yield new Outcome.RunFound(finished);
             }

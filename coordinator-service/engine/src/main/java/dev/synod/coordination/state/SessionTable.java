@@ -158,13 +158,18 @@ final class SessionTable {
 
     /** Adds what somebody else knows to a session's clock. */
     void hear(SessionEntry session, CausalContext told) {
-        session.know(processes.merge(session.known(), told, session.process()));
+        session.know(merge(session.known(), told, session.process()));
     }
 
     /** Adds what a session knows, which had a lock or led an election, to what earlier ones knew. */
     CausalContext left(CausalContext before, SessionEntry by) {
         by.know(processes.live(by.known())); // once, for all locks that it leaves
-        return processes.merge(before, by.known(), "");
+        return merge(before, by.known(), "");
+    }
+
+    /** A context can take ten times the memory of its session or lock. A floor takes little, and keeps the order. */
+    private CausalContext merge(CausalContext one, CausalContext other, String own) {
+        return meter.withholds(0) ? processes.mergeToFloor(one, other, own) : processes.merge(one, other, own);
     }
 
     /** Removes a session, and stores where it ended. The caller removes its holds, candidacies and runs. */

@@ -170,7 +170,7 @@ public final class NodeProblems {
     /** Says what to do if the replicated state is nearly full. */
     public static String remedy(StateMeter.Memory memory) {
         long most = StateMeter.STANDARD >> 20;
-        return "Check which applications keep so many sessions, locks or events. "
+        return "Check which applications keep so many sessions, locks, events, cursors, runs or pauses. "
                 + (memory.limit() < StateMeter.STANDARD
                         ? "To raise the limit to " + most + " MB, give every voter at least "
                                 + NodeSettings.Limits.HEAP_FOR_STATE * most + " MB of heap."

@@ -212,7 +212,7 @@ class DeletionTest {
             var orders = new TopicName("orders");
             assertThat(state.topics().page("", "", 10)).extracting(TopicView::name).doesNotContain(orders);
             assertThat(state.topics().seen(orders)).isEqualTo(new TopicView(orders, 0, 3, 2));
-            assertThat(state.cursor(orders, new ConsumerName("c"))).isEmpty();
+            assertThat(state.cursors().find(orders, new ConsumerName("c"))).isEmpty();
             assertThat(sequence("orders")).isEqualTo(3);
             assertThat(state.topics().events(orders, 0, 10)).extracting(StampedEvent::sequence).containsExactly(3L);
         }

@@ -208,7 +208,7 @@ class RandomWalkTest {
                 same(coordination.topics().events(topic, 0, 1_000), kept);
                 same(coordination.topics().seen(topic).last(), events.last(topic));
                 for (ConsumerName consumer : RandomEvents.CONSUMERS) {
-                    same(coordination.cursor(topic, consumer), events.cursor(topic, consumer));
+                    same(coordination.cursors().find(topic, consumer), events.cursor(topic, consumer));
                 }
             }
             List<StampedEvent> fresh = coordination.topics().eventsAfter("", new Position(slot - 1), 1_000);

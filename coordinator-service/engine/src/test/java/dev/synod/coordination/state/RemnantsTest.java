@@ -40,7 +40,7 @@ class RemnantsTest {
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
 
     private final CoordinationState state = new CoordinationState();
-    private Rules rules = Rules.REMNANTS_MAKE_ROOM;
+    private Rules rules = Rules.SAVES_MEMORY;
     private long slot;
     private final SessionId session = open();
 
@@ -107,7 +107,7 @@ class RemnantsTest {
         }
         assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.QuotaReached.class);
 
-        rules = Rules.REMNANTS_MAKE_ROOM;
+        rules = Rules.SAVES_MEMORY;
 
         assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.Published.class);
     }

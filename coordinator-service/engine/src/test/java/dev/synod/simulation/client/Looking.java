@@ -81,7 +81,7 @@ final class Looking {
     static Request<Result.SawCursor> cursor(TopicName topic, ConsumerName consumer, Duration within) {
         return fresh(
                 "cursor of " + consumer + " in " + topic,
-                state -> new Result.SawCursor(state.cursor(topic, consumer)),
+                state -> new Result.SawCursor(state.cursors().find(topic, consumer)),
                 within);
     }
 

@@ -107,4 +107,28 @@ class ListingsTest {
         http.get("/v1/locks?sort=held&after=a").isInvalid("after");
         http.get("/v1/locks?sort=name&after=a").is(200);
     }
+
+    @Test
+    void cursorsCanBeFoundAlsoIfTheirTopicHasNoEvents() {
+        String topic = Http.unique("topic");
+        http.post("/v1/topics/" + topic + "/events", "{\"session\":\"" + http.session() + "\",\"type\":\"t\"}").is(201);
+        for (var cursor : List.of("/consumers/z", ".b/consumers/y", ".b/consumers/x", ".c/consumers/w")) {
+            http.put("/v1/topics/" + topic + cursor, "{\"sequence\":0}").is(200);
+        }
+        String listing = "/v1/topics?prefix=" + topic + ".&limit=1";
+        String entry = "{\"topic\":\"" + topic + ".b\",\"consumer\":\"%s\",\"sequence\":0}";
+
+        assertThat(body(listing)).isEqualTo("""
+                {"topics":[{"topic":"%1$s.b","events":0,"firstSequence":1,"lastSequence":0}],"next":"%1$s.b"}\
+                """.formatted(topic));
+        assertThat(body(listing + "&after=" + topic + ".b")).contains(topic + ".c").doesNotContain("next");
+        assertThat(body("/v1/topics?prefix=" + topic)).containsOnlyOnce("\"" + topic + "\",\"events\":1");
+        assertThat(body("/v1/topics/" + topic + ".b/consumers"))
+                .isEqualTo("{\"consumers\":[" + entry.formatted("x") + "," + entry.formatted("y") + "]}");
+        assertThat(body("/v1/topics/" + topic + ".d/consumers")).isEqualTo("{\"consumers\":[]}");
+    }
+
+    private String body(String path) {
+        return http.get(path).is(200).response().body();
+    }
 }

@@ -24,6 +24,7 @@ import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.api.Waits;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorList;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.EventRelation;
@@ -97,6 +98,7 @@ class OpenApiTest {
                     Event.class,
                     EventPage.class,
                     TopicPage.class,
+                    CursorList.class,
                     Neighbours.class,
                     EventRelation.class,
                     Cursor.class)

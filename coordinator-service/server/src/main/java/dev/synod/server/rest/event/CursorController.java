@@ -2,6 +2,7 @@ package dev.synod.server.rest.event;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -24,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The endpoints of cursors. A cursor stores how far a consumer has read a topic. */
 @Controller
-@RequestMapping("/v1/topics/{topic}/consumers/{consumer}")
+@RequestMapping("/v1/topics/{topic}/consumers")
 class CursorController {
 
     private final EventService events;
@@ -35,7 +36,15 @@ class CursorController {
         this.contexts = contexts;
     }
 
-    @PutMapping(consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @GetMapping(produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.CONSISTENCY)
+    @RequiresRight(Operation.READ_TOPICS)
+    @ApiOperation(description = "Lists all cursors of a topic, by consumer.", body = CursorList.class)
+    Result<CursorList> list(@PathVariable String topic, HttpServletRequest request) {
+        return events.cursors(topic, contexts.of(request));
+    }
+
+    @PutMapping(path = "/{consumer}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.REWIND)
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(
@@ -52,7 +61,7 @@ class CursorController {
                 new CursorName(topic, consumer), body, ApiParameter.REWIND.in(request), contexts.of(request));
     }
 
-    @GetMapping(produces = MediaTypes.JSON)
+    @GetMapping(path = "/{consumer}", produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(
@@ -61,7 +70,7 @@ class CursorController {
         return events.cursor(new CursorName(topic, consumer), contexts.of(request));
     }
 
-    @DeleteMapping
+    @DeleteMapping("/{consumer}")
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(description = "Deletes a consumer's cursor. Succeeds also if there is none.", status = 204)
     Result<Result.Done> forget(

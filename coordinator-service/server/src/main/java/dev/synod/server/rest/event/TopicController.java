@@ -79,7 +79,7 @@ class TopicController {
     @GetMapping(produces = MediaTypes.JSON)
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.WHOLE_PREFIX)
-    @ApiOperation(description = "Lists all topics that have had an event, by name.", body = TopicPage.class)
+    @ApiOperation(description = "Lists all topics that have events or cursors, by name.", body = TopicPage.class)
     Result<TopicPage> list(HttpServletRequest request) {
         return events.topics(RequestContexts.page(request), contexts.of(request));
     }

@@ -41,6 +41,7 @@ import dev.synod.api.clock.Relation;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.ClusterChanges;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
@@ -184,6 +185,7 @@ final class Examples {
             Map.entry(ElectionPage.class, new ElectionPage(List.of(ELECTION), Optional.empty())),
             Map.entry(Event.class, EVENT),
             Map.entry(EventPage.class, new EventPage(List.of(EVENT), 812)),
+            Map.entry(CursorList.class, new CursorList(List.of(new Cursor("orders", "mailer", 812)))),
             Map.entry(TopicPage.class, new TopicPage(List.of(new Topic("orders", 400, 413, 812)), Optional.empty())),
             Map.entry(PublishRequest.class, publishRequest()),
             Map.entry(Neighbours.class, new Neighbours(List.of(EVENT))),

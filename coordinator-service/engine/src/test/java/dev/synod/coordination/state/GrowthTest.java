@@ -1,0 +1,200 @@
+package dev.synod.coordination.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.Relation;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
+import dev.synod.coordination.RunView;
+import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.name.FencingToken;
+import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.ProcessName;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Some commands make entries larger, and cannot be refused. They must not take the state far beyond its limit. Each
+ * case also runs by the earlier rules, which did that, and which older clusters must keep.
+ */
+class GrowthTest {
+
+    private static final long LIMIT = 4L << 20;
+    private static final String DETAIL = "€" + "x".repeat(1_023);
+
+    private final Cluster now = new Cluster(Rules.SAVES_MEMORY);
+    private final Cluster earlier = new Cluster(Rules.ROOM_FOR_ITSELF);
+
+    @Test
+    void runsEndWithoutTheirDetailsIfThereIsNoRoom() {
+        var ends = now.finishManyRuns();
+        earlier.finishManyRuns();
+
+        assertThat(ends.getFirst().detail()).contains(DETAIL);
+        assertThat(ends.getLast().detail()).isEmpty();
+        assertThat(ends).allMatch(end -> end.verdict() == RunView.Verdict.FAILED);
+        assertThat(now.used()).isLessThan(LIMIT * 11 / 10);
+        assertThat(earlier.used()).isGreaterThan(3 * LIMIT);
+    }
+
+    @Test
+    void theClocksOfSessionsGiveWayToFloorsAndKeepTheOrder() {
+        var events = now.publishers();
+        var last = now.tellManySessions(events);
+        earlier.tellManySessions(earlier.publishers());
+
+        assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
+        assertThat(earlier.used()).isGreaterThan(2 * LIMIT);
+        now.say(new Command.SetMemoryLimit(4 * LIMIT));
+        var next = now.publish(last);
+        assertThat(events).allMatch(event -> event.stamp().relation(next.stamp()) == Relation.BEFORE);
+    }
+
+    @Test
+    void theContextsOfLocksGiveWayToFloorsAndKeepTheOrder() {
+        var events = now.publishers();
+        var heir = now.handOnManyLocks(events);
+        earlier.handOnManyLocks(earlier.publishers());
+
+        assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
+        assertThat(earlier.used()).isGreaterThan(2 * LIMIT);
+        now.say(new Command.SetMemoryLimit(4 * LIMIT));
+        var next = now.publish(heir);
+        assertThat(events).allMatch(event -> event.stamp().relation(next.stamp()) == Relation.BEFORE);
+    }
+
+    @Test
+    void sessionsThatHaveReleasedManyHoldsLeaveRoomForEvents() {
+        var sessions = now.releaseManyHolds();
+        var others = earlier.releaseManyHolds();
+
+        assertThat(now.say(event(sessions.getLast()))).isInstanceOf(Outcome.Published.class);
+        assertThat(earlier.say(event(others.getLast()))).isInstanceOf(Outcome.QuotaReached.class);
+        assertThat(now.say(Ask.of("l", "h0").in(sessions.getFirst()).command()))
+                .as("a session that had room")
+                .isInstanceOf(Outcome.HoldReleased.class);
+        assertThat(now.say(Ask.of("l", "h" + (Cluster.CYCLES - 1_024)).in(sessions.getLast()).command()))
+                .as("the newest holds of any session")
+                .isInstanceOf(Outcome.HoldReleased.class);
+        assertThat(now.used()).isLessThan(LIMIT / 2);
+    }
+
+    private static Command event(SessionId session) {
+        var draft = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), List.of());
+        return new Command.Publish(session, new TopicName("t"), List.of(draft), Optional.empty());
+    }
+
+    private static final class Cluster {
+
+        private static final int CYCLES = 4_100;
+
+        private final CoordinationState state = new CoordinationState();
+        private final Rules rules;
+        private long slot;
+
+        Cluster(Rules rules) {
+            this.rules = rules;
+            say(new Command.SetMemoryLimit(LIMIT));
+        }
+
+        Outcome say(Command command) {
+            return state.apply(new Position(++slot), Instant.EPOCH, command, rules).outcome();
+        }
+
+        /** A node that reads a snapshot must count the same. */
+        long used() {
+            assertThat(CoordinationState.read(ByteBuffer.wrap(state.write())).memory()).isEqualTo(state.memory());
+            return state.memory().used();
+        }
+
+        SessionId open() {
+            say(new Command.OpenSession(new ProcessName("p"), Play.TTL, Map.of(), Optional.empty()));
+            return new SessionId(new ProcessName("p"), new Position(slot));
+        }
+
+        StampedEvent publish(SessionId session) {
+            return ((Outcome.Published) say(event(session))).events().getFirst();
+        }
+
+        List<RunView.State.Finished> finishManyRuns() {
+            var sessions = Stream.generate(this::open).limit(7).toList();
+            var finishes = IntStream.range(0, 7_000).mapToObj(i -> {
+                var job = new JobName("j" + i / 1_000);
+                say(new Command.ClaimRun(job, Instant.ofEpochSecond(i), sessions.get(i / 1_000), "p", 3));
+                return new Command.FinishRun(
+                        job, Instant.ofEpochSecond(i), new FencingToken(slot), RunView.Verdict.FAILED,
+                        Optional.of(DETAIL));
+            });
+            return finishes.toList().stream()
+                    .map(finish -> (RunView.State.Finished) ((Outcome.RunFound) say(finish)).run().state())
+                    .toList();
+        }
+
+        /** Returns concurrent events of as many processes as fit into a context. */
+        List<StampedEvent> publishers() {
+            return Stream.generate(() -> publish(open())).limit(200).toList();
+        }
+
+        private static CausalContext context(List<StampedEvent> events) {
+            return events.stream().map(event -> event.stamp().context()).reduce(CausalContext::union).orElseThrow();
+        }
+
+        /** Returns the last of them. */
+        SessionId tellManySessions(List<StampedEvent> events) {
+            var sessions = Stream.generate(this::open).limit(3_000).toList();
+            var all = context(events);
+            for (int i = 0; i < sessions.size(); i++) {
+                var ask = Ask.of("l", "h" + i).in(sessions.get(i)).command();
+                say(new Command.WithContext(later(all, i), ask));
+            }
+            return sessions.getLast();
+        }
+
+        /** Another context for each number: equal ones are stored only once. */
+        private static CausalContext later(CausalContext context, int number) {
+            return context.union(CausalContext.parse("lamport=" + (1_000 + number)));
+        }
+
+        /** Returns the session that got the last locks. It learns of the events only from these. */
+        SessionId handOnManyLocks(List<StampedEvent> events) {
+            var heirs = Stream.generate(this::open).limit(5).toList();
+            var holders = Stream.generate(this::open).limit(5).toList();
+            for (int i = 0; i < 2_500; i++) {
+                say(Ask.of("l" + i, "a").in(holders.get(i / 500)).command());
+                say(Ask.of("l" + i, "b").in(heirs.get(i / 500)).queued().command());
+            }
+            var all = context(events);
+            for (int i = 0; i < 2_500; i++) {
+                var release = new Command.Release(new LockName("l" + i), new HoldName("a"), Optional.empty());
+                say(new Command.WithContext(later(all, i), release));
+            }
+            return heirs.getLast();
+        }
+
+        List<SessionId> releaseManyHolds() {
+            var sessions = Stream.generate(this::open).limit(8).toList();
+            for (var session : sessions) {
+                for (int i = 0; i < CYCLES; i++) {
+                    say(Ask.of("l", "h" + i).in(session).command());
+                    say(new Command.Release(new LockName("l"), new HoldName("h" + i), Optional.empty()));
+                }
+            }
+            return sessions;
+        }
+    }
+}
