@@ -235,6 +235,22 @@ class ProblemsTest {
     }
 
     @Test
+    void aVoterThatDoesNotVoteNamesThatAsItsReason() {
+        var president = people.table().president();
+        var emptied = people.table().others(president).getFirst().status().self();
+        people.table().kill(president.status().self());
+        people.table().loseDisk(emptied);
+        people.table().start(emptied);
+        people.advance(Duration.ofSeconds(15));
+
+        var node = people.table().all().stream().filter(each -> each.status().self().equals(emptied)).findFirst();
+        var problem = people.problems(node.orElseThrow(), ReadAccess.ALL).getFirst();
+
+        assertThat(problem.code()).isEqualTo("no-president");
+        assertThat(problem.remedy().orElseThrow()).startsWith("This node does not vote");
+    }
+
+    @Test
     void aDiskIsFull() {
         var follower = people.table().others(people.table().president()).getFirst();
         people.table().fillDisk(follower.status().self(), true);

@@ -97,6 +97,9 @@ public final class NodeProblems {
     }
 
     private String remedyForNoPresident(Set<NodeId> connected) {
+        if (node.membership().obstacle().isPresent()) {
+            return "This node does not vote: see its other problems. Other voters may not vote either, or be down.";
+        }
         var voters = node.membership().configuration().voters().nodes();
         return connected.containsAll(voters)
                 ? "All voters run, but their disks may be new or full. Read their logs, or run synod doctor --url with"
