@@ -33,8 +33,8 @@ public final class StateMeter {
     private static final int SCARCE = 50;
 
     private final LongSupplier publishers;
-    /** How often each distinct causal context is stored. It is counted once. */
-    private final Map<CausalContext, Integer> contexts = new LinkedHashMap<>();
+    /** Each distinct causal context is stored and counted once. */
+    private final Map<CausalContext, Shared> contexts = new LinkedHashMap<>();
 
     private long limit = STANDARD;
     private long used;
@@ -94,27 +94,48 @@ public final class StateMeter {
         used -= bytes;
     }
 
-    /** Notes that an entry now has the context {@code after} instead of {@code before}. */
+    /** Notes that an entry has the context {@code after} instead of {@code before}. Returns as {@link #store}. */
     @SuppressWarnings("ReferenceEquality") // only saves time: equal contexts are counted as one
-    public void replace(CausalContext before, CausalContext after) {
-        if (before != after) {
-            store(after);
-            remove(before);
+    public CausalContext replace(CausalContext before, CausalContext after) {
+        if (before == after) {
+            return before;
         }
+        CausalContext shared = store(after);
+        remove(before);
+        return shared;
     }
 
-    /** Notes that one more entry has this context. */
-    public void store(CausalContext context) {
-        if (!context.isEmpty() && contexts.merge(context, 1, Integer::sum) == 1) {
+    /**
+     * Notes that one more entry has this context. Returns the equal context that the entry must keep: all copies would
+     * be counted as one.
+     */
+    public CausalContext store(CausalContext context) {
+        if (context.isEmpty()) {
+            return context;
+        }
+        Shared shared = contexts.computeIfAbsent(context, Shared::new);
+        if (shared.uses++ == 0) {
             grow(sizeOf(context));
         }
+        return shared.context;
     }
 
     /** Notes that an entry with this context was removed. */
     public void remove(CausalContext context) {
-        if (!context.isEmpty() && contexts.computeIfPresent(context, (same, times) -> times == 1 ? null : times - 1)
-                == null) {
+        if (!context.isEmpty()
+                && contexts.computeIfPresent(context, (same, shared) -> --shared.uses == 0 ? null : shared) == null) {
             shrink(sizeOf(context));
+        }
+    }
+
+    /** A context, and how many entries have it. */
+    private static final class Shared {
+
+        private final CausalContext context;
+        private int uses;
+
+        Shared(CausalContext context) {
+            this.context = context;
         }
     }
 

@@ -42,12 +42,8 @@ public final class ProcessTable {
     /** The memory of a process, without its events. */
     private static final long PUBLISHER = 250;
 
-    private static final int RECENT = 1_000;
-
     private final int longest;
     private final Map<String, PublisherEntry> publishers = new LinkedHashMap<>();
-    /** The newest contexts. An equal one is not stored again: thousands of locks and sessions may know the same. */
-    private final Map<CausalContext, CausalContext> recent = new LinkedHashMap<>();
     /** The largest Lamport time of any retired process, and the largest floor. New stamps get larger ones. */
     private long floor;
     /** The largest Lamport time of all stamps so far, and of all contexts that sessions have learned. */
@@ -131,7 +127,8 @@ public final class ProcessTable {
         long[] latest = {Math.max(known.lamport().time(), known.vector().floor())};
         known.vector().forEach((process, count) -> latest[0] = Math.max(latest[0], cover(process, count, known)));
         highest = Math.max(highest, latest[0]);
-        return once(merge(new CausalContext(new LamportClock(latest[0]), known.vector()), CausalContext.EMPTY, ""));
+        var timed = new CausalContext(new LamportClock(latest[0]), known.vector());
+        return withSameNames(merge(timed, CausalContext.EMPTY, ""));
     }
 
     /**
@@ -155,21 +152,12 @@ public final class ProcessTable {
         if (known.equals(one)) {
             return one;
         }
-        return known.equals(other) ? other : once(known);
+        return known.equals(other) ? other : withSameNames(known);
     }
 
-    /** Returns the equal context that was stored lately, if there is one. */
-    private CausalContext once(CausalContext known) {
-        CausalContext equal = recent.get(known);
-        if (equal != null) {
-            return equal;
-        }
-        var stored = new CausalContext(known.lamport(), known.vector().withNames(this::sameName));
-        recent.put(stored, stored);
-        if (recent.size() > RECENT) {
-            recent.remove(recent.keySet().iterator().next());
-        }
-        return stored;
+    /** Returns an equal context that has no copies of the processes' names. */
+    private CausalContext withSameNames(CausalContext known) {
+        return new CausalContext(known.lamport(), known.vector().withNames(this::sameName));
     }
 
     /**

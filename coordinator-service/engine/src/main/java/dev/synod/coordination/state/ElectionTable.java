@@ -153,8 +153,7 @@ final class ElectionTable {
     }
 
     private void leave(ElectionEntry election, CausalContext context) {
-        sessions.meter().replace(election.left(), context);
-        election.leave(context);
+        election.leave(sessions.meter().replace(election.left(), context));
     }
 
     private Optional<Outcome> bound(EnterElection asked) {

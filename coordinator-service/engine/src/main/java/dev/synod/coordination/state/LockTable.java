@@ -213,8 +213,7 @@ final class LockTable {
 
     /** Stores what the earlier holders of a lock knew. */
     void leave(LockEntry lock, CausalContext context) {
-        sessions.meter().replace(lock.left(), context);
-        lock.leave(context);
+        lock.leave(sessions.meter().replace(lock.left(), context));
     }
 
     private static void tellOfWait(Acquire asked, Transition transition) {

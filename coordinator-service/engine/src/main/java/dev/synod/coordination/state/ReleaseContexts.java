@@ -57,8 +57,7 @@ final class ReleaseContexts<N> {
         while (characters > CHARACTERS_EACH * remembered) {
             N oldest = contexts.keySet().iterator().next();
             CausalContext known = remove(oldest);
-            withoutProcesses.put(oldest, known.withoutProcesses());
-            meter.replace(known, known.withoutProcesses());
+            withoutProcesses.put(oldest, meter.replace(known, known.withoutProcesses()));
         }
     }
 
@@ -143,8 +142,7 @@ final class ReleaseContexts<N> {
             if (context.isEmpty() || !names.add(key)) {
                 throw Reader.malformed("an empty context left behind, or one twice, at " + key);
             }
-            put.accept(key, context);
-            meter.store(context);
+            put.accept(key, meter.store(context));
             meter.grow(EntrySizes.left(key.toString()));
         }
     }

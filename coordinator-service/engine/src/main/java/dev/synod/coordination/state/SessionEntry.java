@@ -105,10 +105,7 @@ final class SessionEntry {
     }
 
     void know(CausalContext more) {
-        if (!hasEnded) {
-            meter.replace(known, more);
-        }
-        known = more;
+        known = hasEnded ? more : meter.replace(known, more);
     }
 
     /** Notes that the session is no longer stored. Its locks are still handed on with what it knows. */

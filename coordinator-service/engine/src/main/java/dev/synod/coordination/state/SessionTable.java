@@ -167,7 +167,7 @@ final class SessionTable {
         return merge(before, by.known(), "");
     }
 
-    /** A context can take ten times the memory of its session or lock. A floor takes little, and keeps the order. */
+    /** A context can be several times as large as its session or lock. A floor is small, and keeps the order. */
     private CausalContext merge(CausalContext one, CausalContext other, String own) {
         return meter.withholds(0) ? processes.mergeToFloor(one, other, own) : processes.merge(one, other, own);
     }

@@ -145,9 +145,12 @@ class GrowthTest {
                     .toList();
         }
 
-        /** Returns concurrent events of as many processes as fit into a context. */
+        /** Returns concurrent events of as many processes as fit into a context, each at another Lamport time. */
         List<StampedEvent> publishers() {
-            return Stream.generate(() -> publish(open())).limit(200).toList();
+            return IntStream.range(0, 200)
+                    .mapToObj(i -> say(new Command.WithContext(later(CausalContext.EMPTY, -i), event(open()))))
+                    .map(outcome -> ((Outcome.Published) outcome).events().getFirst())
+                    .toList();
         }
 
         private static CausalContext context(List<StampedEvent> events) {

@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.Waiting;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -54,6 +56,13 @@ final class HeapMeasurement {
         kinds.put("session with a key", (all, i) -> all.open("billing-" + i % 100, Map.of(), Optional.of("key-" + i)));
         kinds.put("session with metadata", (all, i) ->
                 all.open("billing-" + i % 100, Map.of("zone", "eu-west-1a", "rack", "r-" + i), Optional.empty()));
+        kinds.put("session with a context that others have too", (all, i) -> all.sayKnowing(i,
+                new Command.OpenSession(new ProcessName("billing"), Play.TTL, Map.of(), Optional.empty())));
+        kinds.put("lock with a context that others have too", (all, i) -> {
+            all.sayKnowing(i, Ask.of("invoices-2026-" + i, "first").command());
+            all.say(Ask.of("invoices-2026-" + i, "next").queued().command());
+            all.say(new Command.Release(new LockName("invoices-2026-" + i), new HoldName("first"), Optional.empty()));
+        });
         kinds.put("lock with a session of its own", (all, i) ->
                 all.say(Ask.of("invoices-2026-" + i, "worker-1").command()));
         kinds.put("lock", (all, i) -> all.say(Ask.of("invoices-2026-" + i, "worker-1").in(all.session(i)).command()));
@@ -127,6 +136,16 @@ final class HeapMeasurement {
             throw new IllegalStateException(what);
         }
         return outcome;
+    }
+
+    /** Equal contexts come after so many others that no cache of the latest ones has them. */
+    private void sayKnowing(int number, Command command) {
+        if (number == 0) {
+            IntStream.range(0, sessions.size()).forEach(i -> publish(ORDERS, i, "{}"));
+        }
+        var vector = sessions.stream().map(session -> session + "=1").sorted().collect(Collectors.joining(","));
+        var told = CausalContext.parse("lamport=" + (1_000 + number % 1_200) + ";" + vector);
+        say(new Command.WithContext(told, command));
     }
 
     private SessionId open(String process, Map<String, String> metadata, Optional<String> key) {
