@@ -28,7 +28,7 @@ final class Likeness {
 
     /** How a thing is kept, not what it is: {@link #shown} compares what it is. */
     static final Set<String> REPRESENTATION = Set.of(
-            "StateMeter.steps", "TopicTable.mayTrim", "ProcessTable.recent", "SessionEntry.hasEnded",
+            "StateMeter.steps", "StateMeter.rules", "TopicTable.mayTrim", "SessionEntry.hasEnded",
             "LockQueue.counts", "LockQueue.nextTicket", "Placed.ticket", "ElectionEntry.view",
             "ReleasedHoldIds.inOrder", "ReleasedHoldIds.oldest", "ReleasedHoldIds.table");
 
@@ -72,6 +72,7 @@ final class Likeness {
                 compareAll(path + " keys", map.keySet(), mapped.keySet());
                 compareAll(path, map.values(), mapped.values());
             }
+            case Enum<?> constant -> same(path, constant, other);
             case VectorClock clock -> same(path, clock, other); // a value that several sessions may share
             case Collection<?> all when other instanceof Collection<?> others -> compareAll(path, all, others);
             case Object array when array.getClass().isArray() -> compareAll(path, elements(array), elements(other));
