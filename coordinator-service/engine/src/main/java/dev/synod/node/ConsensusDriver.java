@@ -231,9 +231,15 @@ final class ConsensusDriver {
     }
 
     void checkPatience() {
-        if (!presiding && !isDiskFull() && right.mayPreside() && patienceEnds - now <= 0) {
-            patienceEnds = patience.after(now + patience.forDisk(now) - patience.usual() / 2);
+        if (presiding || patienceEnds - now > 0) {
+            return;
+        }
+        patienceEnds = patience.after(now + patience.forDisk(now) - patience.usual() / 2);
+        if (!isDiskFull() && right.mayPreside()) {
             perform(paxos.onPatienceOver());
+        } else if (paxos.isVoter()) {
+            // While it follows this president, it keeps the other voters from electing a new one.
+            paxos.presidency().ifPresent(silent -> perform(paxos.onConnectionLost(silent.node())));
         }
     }
 

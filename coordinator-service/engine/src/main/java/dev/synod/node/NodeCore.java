@@ -464,16 +464,17 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     NodeStatus status(int mailbox) {
         boolean caughtUp = consensus.isPresiding() ? isOpen() : isCaughtUp;
+        boolean hearsPresident = consensus.isConnected() || detours.presidency(now).isPresent();
         return new NodeStatus(
                 settings.self(),
                 consensus.role(),
-                presidency().map(Ballot::node),
+                // A node without a vote remembers a silent president, to stay connected with it.
+                presidency().map(Ballot::node).filter(president -> hearsPresident || consensus.isVoter()),
                 consensus.highestBallot(),
                 consensus.chosenThrough(),
                 consensus.delivery().last(),
                 announced,
-                caughtUp && (consensus.isConnected() || detours.presidency(now).isPresent())
-                        && maintenance.obstacle().isEmpty(),
+                caughtUp && hearsPresident && maintenance.obstacle().isEmpty(),
                 maintenance.membership(),
                 maintenance.storage(timings.longest()),
                 peers(),

@@ -52,6 +52,22 @@ class FullDiskTest {
         serves(president);
     }
 
+    @Test
+    void aFollowerNoticesThatThePresidentIsSilent() {
+        table.advance(Duration.ofSeconds(1));
+        var president = table.president();
+        var follower = table.others(president).getFirst();
+        table.fillDisk(follower.status().self(), true);
+        serves(president);
+        table.advance(Duration.ofSeconds(2));
+        assertThat(follower.status().president()).contains(president.status().self());
+
+        table.silence(president.status().self());
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(follower.status().president()).isEmpty();
+    }
+
     private void serves(Node node) {
         assertThat(table.wait(node.submit(harmless(), WITHIN))).isInstanceOf(Answer.Done.class);
         assertThat(table.wait(node.read(CoordinationState::applied, WITHIN))).isInstanceOf(Answer.Done.class);

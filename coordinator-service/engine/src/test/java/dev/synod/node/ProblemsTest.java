@@ -15,6 +15,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.paxos.FeatureLevel;
+import dev.synod.paxos.NodeId;
 import dev.synod.service.explanation.Viewer.ReadAccess;
 import java.time.Duration;
 import java.time.Instant;
@@ -248,6 +249,21 @@ class ProblemsTest {
 
         assertThat(problem.code()).isEqualTo("no-president");
         assertThat(problem.remedy().orElseThrow()).startsWith("This node does not vote");
+    }
+
+    /** Its connections stay open: the last president runs, but has stepped down. */
+    @Test
+    void anObserverSaysThatThePresidentIsGone() {
+        var followers = people.table().others(people.table().president());
+        people.table().start(new NodeId(9));
+        people.advance(Duration.ofSeconds(5));
+        var observer = people.table().node(9);
+        assertThat(people.problems(observer, ReadAccess.ALL)).isEmpty();
+
+        followers.forEach(follower -> people.table().kill(follower.status().self()));
+        people.advance(Duration.ofSeconds(5));
+
+        assertThat(codes(people.problems(observer, ReadAccess.ALL))).containsExactly("no-president");
     }
 
     @Test

@@ -12,12 +12,14 @@ import dev.synod.node.NodeSettings.Limits;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.VoterSet;
+import dev.synod.service.explanation.NodeProblems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -82,11 +84,30 @@ class StateDigestsTest {
         assertThat(status.membership().voting()).isTrue();
         assertThat(status.membership().obstacle().orElseThrow()).contains("its state is not that of the majority");
         assertThat(submit(different).toString()).contains("synod.node.on-damage=replace");
+        assertThat(NodeProblems.of(status, new TreeMap<>()))
+                .filteredOn(problem -> problem.code().equals("node-not-ready"))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.remedy()).contains("Solve its other problems first."));
         assertThat(table.node(follower).status().ready()).isTrue();
 
         table.kill(table.president().status().self());
         table.advance(Duration.ofSeconds(3));
         assertThat(submit(follower)).as("with the vote of the other").isInstanceOf(Answer.Done.class);
+        assertThat(table.president().status().self().number()).isEqualTo(follower);
+    }
+
+    /** It cannot replace the president itself. But it must not tell the others that it still hears one. */
+    @Test
+    void aNodeThatDiffersHelpsToReplaceASilentPresident() {
+        var president = table.president();
+        int follower = table.others(president).getLast().status().self().number();
+        loseState(table.others(president).getFirst().status().self().number());
+        work(follower);
+
+        table.silence(president.status().self());
+        table.advance(Duration.ofSeconds(3));
+
+        assertThat(submit(follower)).isInstanceOf(Answer.Done.class);
         assertThat(table.president().status().self().number()).isEqualTo(follower);
     }
 

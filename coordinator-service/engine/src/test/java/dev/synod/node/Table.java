@@ -296,9 +296,18 @@ final class Table {
             present.forEach((id, node) -> {
                 if (now(id) == nanos) {
                     node.turn();
+                    checkThatItCanSleep(id, node);
                 }
             });
         } while (hasLetter());
+    }
+
+    /** A node that leaves undone what was due before its turn would take turn after turn, and a whole processor. */
+    private void checkThatItCanSleep(NodeId id, Node node) {
+        long late = nanos - node.dueNanos();
+        if (late > 0) {
+            throw new AssertionError("node " + id + " cannot sleep: a turn is due since " + Duration.ofNanos(late));
+        }
     }
 
     private boolean hasLetter() {

@@ -82,11 +82,12 @@ public final class NodeProblems {
                     Optional.of(remedyForNoPresident(connected) + " Do not remove members to get a majority."),
                     Optional.empty()));
         } else if (!node.ready()) {
+            boolean needsHelp = node.storage().diskFull() || node.storage().stateDiffers();
             add(
                     "node-not-ready",
                     Severity.warning,
                     "is not ready: it has applied slot " + node.appliedThrough() + " of " + node.announced() + ".",
-                    CATCH_UP);
+                    needsHelp ? "Solve its other problems first." : CATCH_UP);
         }
         node.membership().obstacle().ifPresent(why -> found.add(new Item(
                 "node-does-not-vote",
