@@ -154,6 +154,11 @@ public final class StateMeter {
         rules = ofCommand;
     }
 
+    /** Returns the rules of the command that is being applied. */
+    public Rules rules() {
+        return rules;
+    }
+
     /** Returns whether a command that cannot be refused must do without so many more bytes. */
     public boolean withholds(long bytes) {
         return rules.includes(Rules.SAVES_MEMORY) && memory().used() + bytes > limit;

@@ -65,7 +65,7 @@ public final class CursorTable {
     }
 
     public Iterable<Cursor> all() {
-        return sequences.keySet().stream().map(Key::cursor).toList();
+        return () -> sequences.keySet().stream().map(Key::cursor).iterator();
     }
 
     private SortedMap<Key, Long> of(TopicName topic) {

@@ -97,9 +97,8 @@ public final class CoordinationState {
     public ApplyResult apply(Position position, Instant at, Command command, Rules rules) {
         wall = at;
         Transition transition = begin(position);
-        transition.follow(rules);
         sessions.meter().follow(rules);
-        remnants.makeRoom(transition);
+        remnants.makeRoom(at);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
         endDecree(transition);

@@ -173,7 +173,7 @@ final class EventPublisher {
             known = known.union(processes.live(told));
         }
         Optional<Outcome> refusal =
-                topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size(), transition.rules());
+                topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size(), sessions.meter().rules());
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -26,12 +26,12 @@ record Remnants(StateMeter meter, LockTable locks, ElectionTable elections, RunT
     private record Kind(int count, BooleanSupplier forgetsOne) {}
 
     /** Call this before each command. If memory is short, forgets some of the kind that has the most. */
-    void makeRoom(Transition transition) {
-        if (!transition.rules().includes(Rules.SAVES_MEMORY) || meter.memory().percentDeniedToEvents() < SHORT) {
+    void makeRoom(Instant now) {
+        if (!meter.rules().includes(Rules.SAVES_MEMORY) || meter.memory().percentDeniedToEvents() < SHORT) {
             return;
         }
         int left = AT_ONCE;
-        for (Kind kind : largestFirst(transition.at())) {
+        for (Kind kind : largestFirst(now)) {
             for (int count = kind.count(); count > KEPT && left > 0 && kind.forgetsOne().getAsBoolean(); count--) {
                 left--;
                 meter.work(1);

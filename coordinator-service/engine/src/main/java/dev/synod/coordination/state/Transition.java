@@ -2,7 +2,6 @@ package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.EventContent;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.Position;
@@ -36,7 +35,6 @@ final class Transition {
     private final Set<ElectionEntry> elections = new LinkedHashSet<>(2);
     /** Locks to look at again, because a hold of several locks was granted. Few decrees need it. */
     private Optional<Deque<LockEntry>> looks = Optional.empty();
-    private Rules rules = Rules.FIRST;
     private int grants;
     private CausalContext told = CausalContext.EMPTY;
     private Optional<SessionEntry> concerned = Optional.empty();
@@ -54,14 +52,6 @@ final class Transition {
 
     Instant at() {
         return at;
-    }
-
-    void follow(Rules ofCommand) {
-        rules = ofCommand;
-    }
-
-    Rules rules() {
-        return rules;
     }
 
     TopicTable.Moment moment() {

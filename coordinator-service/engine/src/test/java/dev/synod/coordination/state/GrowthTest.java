@@ -57,12 +57,7 @@ class GrowthTest {
         var events = now.publishers();
         var last = now.tellManySessions(events);
         earlier.tellManySessions(earlier.publishers());
-
-        assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
-        assertThat(earlier.used()).isGreaterThan(2 * LIMIT);
-        now.say(new Command.SetMemoryLimit(4 * LIMIT));
-        var next = now.publish(last);
-        assertThat(events).allMatch(event -> event.stamp().relation(next.stamp()) == Relation.BEFORE);
+        assertSmallAndOrdered(events, last);
     }
 
     @Test
@@ -71,10 +66,15 @@ class GrowthTest {
         var heir = now.handOnManyLocks(events);
         earlier.handOnManyLocks(earlier.publishers());
 
+        assertSmallAndOrdered(events, heir);
+    }
+
+    /** Only the new rules keep the state small, and the session's next event still follows all these events. */
+    private void assertSmallAndOrdered(List<StampedEvent> events, SessionId session) {
         assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
         assertThat(earlier.used()).isGreaterThan(2 * LIMIT);
         now.say(new Command.SetMemoryLimit(4 * LIMIT));
-        var next = now.publish(heir);
+        var next = now.publish(session);
         assertThat(events).allMatch(event -> event.stamp().relation(next.stamp()) == Relation.BEFORE);
     }
 
