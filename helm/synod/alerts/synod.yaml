@@ -11,8 +11,9 @@ groups:
         annotations:
           summary: The cluster has no president; locks, elections and publishing do not work.
           description: >-
-            No majority of the voters can reach each other. Start the voters that are down. Check whether a network
-            policy or a certificate blocks the peer port (usually 7172). Do not remove members to get a majority.
+            No majority of the voters can vote together. Start the voters that are down. Check whether their disks are
+            full or new, and whether a network policy or a certificate blocks the peer port (usually 7172). Do not remove
+            members to get a majority.
       - alert: SynodInstanceDown
         expr: up{job=~".*synod.*"} == 0
         for: 1m
@@ -70,7 +71,7 @@ groups:
           summary: The replicated state takes {{ $value | humanizePercentage }} of its limit.
           description: >-
             At the limit, requests that add something get 429. Check which applications keep so many sessions, locks,
-            queues or cursors. If the limit is below 64 MiB, give every voter at least 256 MB of heap.
+            queues, cursors, runs or pauses. If the limit is below 64 MiB, give every voter at least 256 MB of heap.
       - alert: SynodLittleRoomForEvents
         expr: >-
           max by (namespace, job) (2 * (synod_state_bytes - synod_state_spare_bytes) / synod_state_limit_bytes) >= 0.9
@@ -81,7 +82,7 @@ groups:
           summary: Without old events, the state takes {{ $value | humanizePercentage }} of the limit for events.
           description: >-
             At half of the state's limit, new events get 429. Each topic keeps its newest event, so delete topics that
-            nobody needs. Check which applications keep so many sessions or locks.
+            nobody needs. Check which applications keep so many sessions, locks or cursors.
       - alert: SynodSnapshotOld
         expr: synod_snapshot_age_slots > 250000
         for: 10m
