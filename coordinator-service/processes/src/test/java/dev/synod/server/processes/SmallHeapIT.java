@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +48,13 @@ class SmallHeapIT {
     @AfterAll
     void end() {
         node.close();
+    }
+
+    /** If the state does not fit, the JVM ends at once, and this line is the last that can name the remedy. */
+    @Test
+    void itsLogSaysHowLargeAStateFitsBeforeItReadsOne() throws IOException {
+        assertThat(Files.readString(HOME.resolve("node.log")))
+                .containsSubsequence("has heap for a replicated state of", "give it 256 MB", " api=");
     }
 
     @ParameterizedTest(name = "{0} bytes of a header")

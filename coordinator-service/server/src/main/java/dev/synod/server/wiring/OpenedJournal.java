@@ -1,7 +1,9 @@
 package dev.synod.server.wiring;
 
+import dev.synod.coordination.StateMeter;
 import dev.synod.node.Journal;
 import dev.synod.node.MemoryJournal;
+import dev.synod.node.NodeSettings;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
@@ -24,10 +26,24 @@ record OpenedJournal(NodeConfiguration plan, Journal journal, Optional<String> d
     private static final Logger LOG = LoggerFactory.getLogger(OpenedJournal.class);
 
     static OpenedJournal open(NodeConfiguration settled) {
+        logSmallHeap(settled);
         return switch (settled.role()) {
             case OBSERVER -> new OpenedJournal(settled, MemoryJournal.ofObserver(), Optional.empty());
             case VOTER -> voter(settled.database().isPresent() ? settled : inhabited(settled));
         };
+    }
+
+    /** A state that does not fit ends the JVM while it is read. So the remedy must be in the log before. */
+    private static void logSmallHeap(NodeConfiguration plan) {
+        long capacity = plan.settings().limits().capacity();
+        if (capacity < StateMeter.STANDARD) {
+            LOG.info(
+                    "node={} has heap for a replicated state of {} MB. If it ends with an OutOfMemoryError, give it {}"
+                            + " MB of heap (-Xmx in JAVA_OPTS), and keep its data",
+                    plan.self(),
+                    capacity >> 20,
+                    NodeSettings.Limits.HEAP_FOR_STATE * (StateMeter.STANDARD >> 20));
+        }
     }
 
     /** The configuration of the node that the data directory belongs to now, if another node was replaced there. */
