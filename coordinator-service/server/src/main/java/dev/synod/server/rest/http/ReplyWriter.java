@@ -21,6 +21,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
 import org.springframework.web.method.support.ModelAndViewContainer;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -115,7 +116,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                 headers(position, known, response);
                 response.setStatus(200);
                 response.setContentType(contentType);
-                body.writeTo(response.getOutputStream());
+                toClient(() -> body.writeTo(response.getOutputStream()));
             }
             case Reply.File(var bytes, var name, var position) -> {
                 headers(position, CausalContext.EMPTY, response);
@@ -149,13 +150,25 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                     response.setStatus(status);
                     response.setContentType("application/json");
                     // A page of events can be larger than all buffers, so it is never in memory as a whole.
-                    mapper.writeValue(response.getOutputStream(), body);
+                    toClient(() -> mapper.writeValue(response.getOutputStream(), body));
                 }
             }
             case Result.Failed<?>(var problem, var position, var known) -> {
                 position.ifPresent(at -> headers(at, known, response));
                 ProblemResponses.write(problem, mapper, response);
             }
+        }
+    }
+
+    /** Jackson wraps the exception of a client that has gone. That would be logged as an internal error. */
+    private static void toClient(UnreadAnswers.Writing writing) throws IOException {
+        try {
+            writing.run();
+        } catch (JacksonException wrapped) {
+            if (wrapped.getCause() instanceof IOException clientGone) {
+                throw clientGone;
+            }
+            throw wrapped;
         }
     }
 

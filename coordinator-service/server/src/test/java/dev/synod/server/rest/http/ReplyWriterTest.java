@@ -1,0 +1,67 @@
+package dev.synod.server.rest.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchException;
+
+import dev.synod.coordination.name.Position;
+import dev.synod.service.Result;
+import jakarta.servlet.ServletOutputStream;
+import jakarta.servlet.WriteListener;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletResponse;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An {@link IOException} says that the client has gone. Any other exception is logged as an internal error. */
+class ReplyWriterTest {
+
+    private final IOException brokenPipe = new IOException("Broken pipe");
+    private final ReplyWriter writer = new ReplyWriter(JsonMapper.builder().build(), new UnreadAnswers(1 << 20));
+
+    public record Page(List<String> events) {}
+
+    public record Faulty(String name) {
+
+        @Override
+        public String name() {
+            throw new IllegalStateException("a defect");
+        }
+    }
+
+    @Test
+    void aClientThatGoesInTheMiddleOfAnAnswerIsNoInternalError() {
+        assertThat(failure(new Page(List.of("x".repeat(100_000))))).isSameAs(brokenPipe);
+    }
+
+    @Test
+    void aDefectStaysOne() {
+        assertThat(failure(new Faulty("a"))).isInstanceOf(RuntimeException.class).hasRootCauseMessage("a defect");
+    }
+
+    private Exception failure(Object body) {
+        var response = new MockHttpServletResponse() {
+            @Override
+            public ServletOutputStream getOutputStream() {
+                return new Closed();
+            }
+        };
+        return catchException(() -> writer.write(new Result.Ok<>(body, Position.ZERO), 200, response));
+    }
+
+    private final class Closed extends ServletOutputStream {
+
+        @Override
+        public void write(int value) throws IOException {
+            throw brokenPipe;
+        }
+
+        @Override
+        public boolean isReady() {
+            return true;
+        }
+
+        @Override
+        public void setWriteListener(WriteListener listener) {}
+    }
+}
