@@ -13,6 +13,7 @@ import dev.synod.node.NodeStatus;
 import dev.synod.node.SilentSession;
 import dev.synod.node.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
+import dev.synod.service.RequestWaiter.Waited;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -198,8 +199,24 @@ public final class NodeClient {
 
     /** Waits until this node has applied a position. Returns a problem after {@link #REQUEST_TIME}. */
     public Result<Result.Done> awaitPosition(Position wanted, RequestContext request) {
-        var answer = join(coordinator.awaitPosition(wanted, time(request)), new Answer.Overloaded<>(), request);
-        return result(answer, request, (reached, position) -> Result.done(position));
+        var applied = new Position(status().appliedThrough().number());
+        if (!wanted.isAfter(applied)) {
+            return Result.done(applied);
+        }
+        if (!request.waiter().enter()) { // so that it leaves its place to short requests
+            return overloaded();
+        }
+        try {
+            var waited = request.waiter().await(coordinator.awaitPosition(wanted, time(request)));
+            Answer<Position> answer = switch (waited) {
+                case Waited.Answered<Answer<Position>>(var given) -> given;
+                case Waited.ClientGone<Answer<Position>> gone -> new Answer.NotCaughtUp<>();
+                case Waited.Closing<Answer<Position>> closing -> new Answer.Overloaded<>();
+            };
+            return result(answer, request, (reached, position) -> Result.done(position));
+        } finally {
+            request.waiter().leave();
+        }
     }
 
     /** Returns how much of a lock delay is left, or all of {@code delay} if the node cannot say. */

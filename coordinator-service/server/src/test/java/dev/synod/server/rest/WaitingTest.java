@@ -7,10 +7,12 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.server.rest.http.HeapLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -24,6 +26,12 @@ class WaitingTest {
 
     @Autowired
     private ScriptedCoordinator coordinator;
+
+    @Autowired
+    private Semaphore waitingPlaces;
+
+    @Autowired
+    private HeapLimits limits;
 
     private String lock = "";
     private String holder = "";
@@ -206,6 +214,34 @@ class WaitingTest {
 
             assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
             assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("pipelined");
+        }
+    }
+
+    /** Otherwise a few dozen of them, on a node that is behind, would take the places of all other requests. */
+    @Test
+    void aRequestThatWaitsForAPositionCountsAsWaiting() throws IOException {
+        Eventually.await("earlier requests have ended", () -> waitingPlaces.availablePermits() == limits.waiting());
+        long next = http.get("/v1/locks/" + lock).is(200).position() + 2;
+        try (var client = PlainConnection.to(http.port())) {
+            client.send(putRequest("60s").replace("Host:", "Synod-After: " + next + "\r\nHost:"));
+            Eventually.await("it waits", () -> waitingPlaces.availablePermits() < limits.waiting());
+            assertThat(waiting()).as("not yet for the lock").isZero();
+
+            http.delete(path("first")).is(204);
+
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
+        }
+        assertThat(waitingPlaces.availablePermits()).isEqualTo(limits.waiting());
+    }
+
+    @Test
+    void aPositionThatIsReachedNeedsNoPlaceToWait() {
+        long reached = http.get("/v1/locks/" + lock).is(200).position();
+        int taken = waitingPlaces.drainPermits();
+        try {
+            http.send(http.to("/v1/locks/" + lock).header("Synod-After", "" + reached).GET()).is(200);
+        } finally {
+            waitingPlaces.release(taken);
         }
     }
 
