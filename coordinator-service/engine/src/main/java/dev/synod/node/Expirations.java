@@ -9,7 +9,6 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
@@ -35,7 +34,7 @@ final class Expirations {
     /** Up to this many deadlines, obsolete ones are not removed from the queue. */
     private static final int FEW = 1_000;
 
-    sealed interface Expiring {
+    sealed interface Expiring extends Comparable<Expiring> {
 
         record OfSession(SessionId session) implements Expiring {}
 
@@ -44,6 +43,19 @@ final class Expirations {
         record OfManyWait(HoldName hold) implements Expiring {}
 
         record OfDelay(LockName lock) implements Expiring {}
+
+        @Override
+        default int compareTo(Expiring other) {
+            return switch (this) {
+                case OfSession one when other instanceof OfSession same -> one.session().compareTo(same.session());
+                case OfWait one when other instanceof OfWait same -> one.lock().equals(same.lock())
+                        ? one.hold().compareTo(same.hold())
+                        : one.lock().compareTo(same.lock());
+                case OfManyWait one when other instanceof OfManyWait same -> one.hold().compareTo(same.hold());
+                case OfDelay one when other instanceof OfDelay same -> one.lock().compareTo(same.lock());
+                default -> getClass().getName().compareTo(other.getClass().getName());
+            };
+        }
     }
 
     private static final class Running {
@@ -64,7 +76,8 @@ final class Expirations {
 
     private record Due(long deadline, Expiring expiring) {}
 
-    private final Map<Expiring, Running> running = new LinkedHashMap<>();
+    /** No hash table: clients can give all their names one hash code. */
+    private final SortedMap<Expiring, Running> running = new TreeMap<>();
     private final PriorityQueue<Due> queue = new PriorityQueue<>((a, b) -> Long.signum(a.deadline() - b.deadline()));
     private int tidyAt = FEW;
     private boolean counting;

@@ -2,12 +2,13 @@ package dev.synod.node;
 
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -30,8 +31,10 @@ final class WatchList {
         }
     }
 
-    private final Map<WatchKey, Set<Watch>> watches = new HashMap<>();
-    private final Set<WatchKey> changed = new LinkedHashSet<>();
+    /** No hash table: clients can give all their names one hash code. */
+    private final SortedMap<WatchKey, Set<Watch>> watches = new TreeMap<>();
+
+    private final SortedSet<WatchKey> changed = new TreeSet<>();
     private final TreeMap<Arrival, CompletableFuture<Answer<Position>>> arrivals = new TreeMap<>();
     private long lastNumber;
     private int count;

@@ -15,7 +15,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * @param lamport the highest Lamport time of the known events
  * @param vector how many events of each process are known
  */
-public record CausalContext(LamportClock lamport, VectorClock vector) {
+public record CausalContext(LamportClock lamport, VectorClock vector) implements Comparable<CausalContext> {
 
     /** The HTTP header that carries a context as text. */
     public static final String HEADER = "Synod-Context";
@@ -60,6 +60,16 @@ public record CausalContext(LamportClock lamport, VectorClock vector) {
         return newer.lamport.equals(older.lamport) || !newer.isShort()
                 ? newer.withoutProcesses()
                 : new CausalContext(newer.lamport, newer.vector.withFloor(older.lamport.time()));
+    }
+
+    /**
+     * Sorts by Lamport time, and then in an arbitrary but fixed way. This keeps hash tables fast whatever contexts
+     * clients send. It does not say what happened before what: {@link VectorClock#compare} does.
+     */
+    @Override
+    public int compareTo(CausalContext other) {
+        int byTime = lamport.compareTo(other.lamport);
+        return byTime != 0 ? byTime : vector.compareComponents(other.vector);
     }
 
     /** Returns a context that names no process: all events up to its Lamport time count as known. */

@@ -194,6 +194,12 @@ public final class VectorClock {
         return theirs == other.processes.length ? -1 : processes[mine].compareTo(other.processes[theirs]);
     }
 
+    /** A total order in which only equal clocks are 0 apart. It has no causal meaning. */
+    int compareComponents(VectorClock other) {
+        int byCounts = Arrays.compare(counts, other.counts);
+        return byCounts != 0 ? byCounts : Arrays.compare(processes, other.processes);
+    }
+
     /** Whether this clock knows all that the other knows. */
     public boolean dominates(VectorClock other) {
         return switch (compare(other)) {

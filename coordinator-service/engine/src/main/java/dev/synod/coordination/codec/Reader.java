@@ -30,7 +30,8 @@ public final class Reader {
     private final ByteBuffer bytes;
     private final UnaryOperator<String> share;
     private final List<Object> shared = new ArrayList<>();
-    private final Set<Object> distinct = new LinkedHashSet<>();
+    /** By class, as in {@link Writer}. */
+    private final Map<Class<?>, Set<Object>> distinct = new LinkedHashMap<>();
 
     /** Creates a reader with its own view of the buffer. The caller's buffer does not change. */
     public Reader(ByteBuffer bytes) {
@@ -171,7 +172,7 @@ public final class Reader {
     }
 
     /** Reads a value that may occur again. Later occurrences return the same object as the first. */
-    public <T> T shared(Class<T> type, Function<Reader, T> read) {
+    public <T extends Comparable<T>> T shared(Class<T> type, Function<Reader, T> read) {
         int number = count();
         if (number > 0) {
             if (number > shared.size() || !type.isInstance(shared.get(number - 1))) {
@@ -180,7 +181,7 @@ public final class Reader {
             return type.cast(shared.get(number - 1));
         }
         T value = read.apply(this);
-        if (!distinct.add(value)) {
+        if (!distinct.computeIfAbsent(type, first -> new LinkedHashSet<>()).add(value)) {
             throw malformed("a shared value that was written twice");
         }
         shared.add(value);

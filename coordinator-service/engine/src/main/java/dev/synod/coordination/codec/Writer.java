@@ -18,7 +18,10 @@ import java.util.zip.CRC32C;
 /** Writes the basic values that commands and states consist of. */
 public final class Writer {
 
-    private final Map<Object, Integer> shared = new LinkedHashMap<>();
+    /** A table for each class: only then can it sort values that have the same hash code. */
+    private final Map<Class<?>, Map<Object, Integer>> shared = new LinkedHashMap<>();
+
+    private int sharedCount;
     private byte[] bytes;
     private int length;
     private boolean isCounting;
@@ -173,16 +176,17 @@ public final class Writer {
      * Writes a value that may occur again. The first time, it writes 0 and the value; later, the number of the value
      * among all shared values. The value must be immutable, and needs {@code equals} and {@code hashCode}.
      */
-    public <T> Writer shared(T value, BiConsumer<Writer, T> write) {
+    public <T extends Comparable<T>> Writer shared(T value, BiConsumer<Writer, T> write) {
         if (isRecording) {
             return postpone(out -> out.shared(value, write)); // its number depends on what is postponed before it
         }
-        Integer number = shared.get(value);
+        var numbers = shared.computeIfAbsent(value.getClass(), type -> new LinkedHashMap<>());
+        Integer number = numbers.get(value);
         if (number != null) {
             return number(number);
         }
         write.accept(number(0), value);
-        shared.put(value, shared.size() + 1);
+        numbers.put(value, ++sharedCount);
         return this;
     }
 

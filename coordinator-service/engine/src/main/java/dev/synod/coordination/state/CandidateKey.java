@@ -7,7 +7,7 @@ import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 
 /** Identifies a candidate in the whole state. */
-record CandidateKey(ElectionName election, CandidateName candidate) {
+record CandidateKey(ElectionName election, CandidateName candidate) implements Comparable<CandidateKey> {
 
     void write(Writer out) {
         out.text(election.text()).text(candidate.text());
@@ -15,6 +15,12 @@ record CandidateKey(ElectionName election, CandidateName candidate) {
 
     static CandidateKey read(Reader in) {
         return new CandidateKey(Parts.election(in), Parts.candidate(in));
+    }
+
+    @Override
+    public int compareTo(CandidateKey other) {
+        int byElection = election.compareTo(other.election);
+        return byElection != 0 ? byElection : candidate.compareTo(other.candidate);
     }
 
     @Override

@@ -26,7 +26,9 @@ final class EndedSessions {
     private final StateMeter meter;
     private final SequencedMap<SessionId, End> ends = new LinkedHashMap<>();
     /** Where a hold's own session ended, by the hold. */
-    private final Map<SessionPurpose, Position> ofHolds = new LinkedHashMap<>();
+    private final Map<HoldKey, Position> ofHolds = new LinkedHashMap<>();
+    /** The same for holds of several locks. */
+    private final Map<HoldName, Position> ofMultiHolds = new LinkedHashMap<>();
     /** The newest position at which a forgotten session was opened. */
     private Position forgottenThrough = Position.ZERO;
 
@@ -44,21 +46,14 @@ final class EndedSessions {
     private void remember(SessionId session, End end) {
         ends.put(session, end);
         meter.grow(EntrySizes.ended(session, end.purpose()));
-        if (isOfHold(end.purpose())) {
-            ofHolds.put(end.purpose(), end.position());
+        if (end.purpose() instanceof SessionPurpose.OfHold(var hold)) {
+            ofHolds.put(hold, end.position());
+        } else if (end.purpose() instanceof SessionPurpose.OfManyHold(var hold)) {
+            ofMultiHolds.put(hold, end.position());
         }
         if (ends.size() > remembered) {
             forgetOldest();
         }
-    }
-
-    private static boolean isOfHold(SessionPurpose purpose) {
-        return switch (purpose) {
-            case SessionPurpose.OfHold of -> true;
-            case SessionPurpose.OfManyHold of -> true;
-            case SessionPurpose.OfClient of -> false;
-            case SessionPurpose.OfCandidate of -> false;
-        };
     }
 
     private void forgetOldest() {
@@ -70,7 +65,11 @@ final class EndedSessions {
         if (oldest != null) {
             meter.shrink(EntrySizes.ended(session, oldest.purpose()));
             // Keeps the entry if a later session of a hold with the same name has ended since.
-            ofHolds.remove(oldest.purpose(), oldest.position());
+            if (oldest.purpose() instanceof SessionPurpose.OfHold(var hold)) {
+                ofHolds.remove(hold, oldest.position());
+            } else if (oldest.purpose() instanceof SessionPurpose.OfManyHold(var hold)) {
+                ofMultiHolds.remove(hold, oldest.position());
+            }
         }
     }
 
@@ -84,11 +83,11 @@ final class EndedSessions {
     }
 
     Optional<Position> of(HoldKey hold) {
-        return Optional.ofNullable(ofHolds.get(new SessionPurpose.OfHold(hold)));
+        return Optional.ofNullable(ofHolds.get(hold));
     }
 
     Optional<Position> of(HoldName ofSeveralLocks) {
-        return Optional.ofNullable(ofHolds.get(new SessionPurpose.OfManyHold(ofSeveralLocks)));
+        return Optional.ofNullable(ofMultiHolds.get(ofSeveralLocks));
     }
 
     /** Returns about how many bytes they take. */

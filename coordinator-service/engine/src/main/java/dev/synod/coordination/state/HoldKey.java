@@ -7,7 +7,7 @@ import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 
 /** Identifies a hold of one lock in the whole state. */
-record HoldKey(LockName lock, HoldName hold) {
+record HoldKey(LockName lock, HoldName hold) implements Comparable<HoldKey> {
 
     void write(Writer out) {
         out.text(lock.text()).text(hold.text());
@@ -15,6 +15,12 @@ record HoldKey(LockName lock, HoldName hold) {
 
     static HoldKey read(Reader in) {
         return new HoldKey(Parts.lock(in), Parts.hold(in));
+    }
+
+    @Override
+    public int compareTo(HoldKey other) {
+        int byLock = lock.compareTo(other.lock);
+        return byLock != 0 ? byLock : hold.compareTo(other.hold);
     }
 
     @Override

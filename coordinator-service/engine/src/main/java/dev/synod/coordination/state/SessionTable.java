@@ -13,6 +13,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.SessionEntry.SessionPurpose;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,18 @@ final class SessionTable {
     }
 
     /** An idempotency key with its process and caller, because two of them may choose the same key. */
-    private record OpeningKey(ProcessName process, Optional<String> caller, String key) {}
+    private record OpeningKey(ProcessName process, Optional<String> caller, String key)
+            implements Comparable<OpeningKey> {
+
+        private static final Comparator<OpeningKey> ORDER = Comparator.comparing(OpeningKey::key)
+                .thenComparing(OpeningKey::process)
+                .thenComparing(opening -> opening.caller().orElse(""));
+
+        @Override
+        public int compareTo(OpeningKey other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     private static Optional<OpeningKey> key(SessionEntry session) {
         return session.purpose() instanceof SessionPurpose.OfClient(Optional<String> key)
