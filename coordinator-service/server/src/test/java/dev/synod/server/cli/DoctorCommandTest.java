@@ -24,6 +24,7 @@ class DoctorCommandTest {
     private final FakeInstance instance = new FakeInstance();
     private double clockRate = 1;
     private double freeBytes = 5e10;
+    private double totalBytes = 1e11;
 
     @BeforeEach
     void isHealthy() {
@@ -32,8 +33,9 @@ class DoctorCommandTest {
                 .answers("GET /actuator/prometheus", () -> """
                         process_uptime_seconds %s
                         disk_free_bytes{path="/data"} %s
+                        disk_total_bytes{path="/data"} %s
                         synod_journal_persist_longest_seconds 0.003
-                        """.formatted(System.nanoTime() / 1e9 * clockRate, freeBytes));
+                        """.formatted(System.nanoTime() / 1e9 * clockRate, freeBytes, totalBytes));
     }
 
     @AfterEach
@@ -89,6 +91,15 @@ class DoctorCommandTest {
         freeBytes = 1e8;
 
         assertThat(instance.run("doctor").said()).contains("warning  The disk of node 1 has 0.1 GB free");
+    }
+
+    /** The meters of a directory that does not exist are 0. */
+    @Test
+    void anObserverNeedsNoDisk() {
+        freeBytes = 0;
+        totalBytes = 0;
+
+        assertThat(instance.run("doctor").said()).contains("All is well.").doesNotContain("disk");
     }
 
     @Test

@@ -93,6 +93,9 @@ final class InstanceCheck {
     }
 
     private void checkDisk(String node, Metrics now) {
+        if (now.value("disk_total_bytes").orElse(0.0) == 0) {
+            return; // it has no data directory, like an observer
+        }
         double free = now.value("disk_free_bytes").orElse(0.0);
         var sync = now.value("synod_journal_persist_longest_seconds").map(seconds -> seconds * 1_000);
         var disk = "The disk of " + node + " has " + String.format(Locale.ROOT, "%.1f GB free", free / GIBI)
