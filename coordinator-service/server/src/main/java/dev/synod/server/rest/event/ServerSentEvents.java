@@ -27,7 +27,15 @@ final class ServerSentEvents {
     private final Map<Place, byte[]> newest = new LinkedHashMap<>();
     private long bytes;
 
-    private record Place(String topic, long sequence) {}
+    /** Comparable, because clients can give all their topics one hash code. */
+    private record Place(String topic, long sequence) implements Comparable<Place> {
+
+        @Override
+        public int compareTo(Place other) {
+            int byTopic = topic.compareTo(other.topic);
+            return byTopic != 0 ? byTopic : Long.compare(sequence, other.sequence);
+        }
+    }
 
     ServerSentEvents(JsonMapper mapper, EventMapper events, UnreadAnswers unread) {
         this.mapper = mapper;
