@@ -53,7 +53,7 @@ public final class ApiRequestInterceptor implements HandlerInterceptor {
         var after = RequestContexts.position(request, RequestContexts.SYNOD_AFTER);
         var reached = after.map(position -> node.awaitPosition(new Position(position), contexts.of(request)));
         if (reached.isPresent() && reached.get() instanceof Result.Failed<Result.Done> late) {
-            writer.write(late, HttpServletResponse.SC_OK, response);
+            writer.write(late, HttpServletResponse.SC_OK, request, response);
             return false;
         }
         return !(handler instanceof HandlerMethod method) || awaitTurn(request, response, method);

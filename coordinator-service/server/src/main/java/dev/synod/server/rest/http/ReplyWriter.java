@@ -72,8 +72,21 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
      * Writes what an endpoint has returned.
      *
      * @param status HTTP status of a success
+     * @throws IOException if the client has gone. Any other exception is logged as an internal error
      */
     void write(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        try {
+            answer(value, status, request, response);
+        } catch (JacksonException wrapped) {
+            if (wrapped.getCause() instanceof IOException clientGone) {
+                throw clientGone;
+            }
+            throw wrapped;
+        }
+    }
+
+    private void answer(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         if (request.getAttribute(WaitingRequests.REFUSAL) instanceof Problem refusal) {
             ProblemResponses.write(refusal, mapper, response);
@@ -116,7 +129,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                 headers(position, known, response);
                 response.setStatus(200);
                 response.setContentType(contentType);
-                toClient(() -> body.writeTo(response.getOutputStream()));
+                body.writeTo(response.getOutputStream());
             }
             case Reply.File(var bytes, var name, var position) -> {
                 headers(position, CausalContext.EMPTY, response);
@@ -150,25 +163,13 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                     response.setStatus(status);
                     response.setContentType("application/json");
                     // A page of events can be larger than all buffers, so it is never in memory as a whole.
-                    toClient(() -> mapper.writeValue(response.getOutputStream(), body));
+                    mapper.writeValue(response.getOutputStream(), body);
                 }
             }
             case Result.Failed<?>(var problem, var position, var known) -> {
                 position.ifPresent(at -> headers(at, known, response));
                 ProblemResponses.write(problem, mapper, response);
             }
-        }
-    }
-
-    /** Jackson wraps the exception of a client that has gone. That would be logged as an internal error. */
-    private static void toClient(UnreadAnswers.Writing writing) throws IOException {
-        try {
-            writing.run();
-        } catch (JacksonException wrapped) {
-            if (wrapped.getCause() instanceof IOException clientGone) {
-                throw clientGone;
-            }
-            throw wrapped;
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Limits the memory that answers keep while their clients read slowly, or not at all. An answer keeps its events in
@@ -60,8 +59,6 @@ public final class UnreadAnswers {
                 makeRoom(now);
             }
             writing.run();
-        } catch (JacksonIOException clientGone) {
-            throw clientGone.getCause();
         } finally {
             forget(number);
         }

@@ -3,6 +3,7 @@ package dev.synod.server.rest.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
+import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Result;
 import jakarta.servlet.ServletOutputStream;
@@ -10,6 +11,7 @@ import jakarta.servlet.WriteListener;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,22 +33,34 @@ class ReplyWriterTest {
 
     @Test
     void aClientThatGoesInTheMiddleOfAnAnswerIsNoInternalError() {
-        assertThat(failure(new Page(List.of("x".repeat(100_000))))).isSameAs(brokenPipe);
+        var page = new Page(List.of("x".repeat(100_000)));
+
+        assertThat(failure(new Result.Ok<>(page, Position.ZERO))).isSameAs(brokenPipe);
+    }
+
+    @Test
+    void norInTheMiddleOfAStream() {
+        var page = new Page(List.of("x".repeat(100_000)));
+        Reply.Stream stream = client -> StreamReplies.write("id: 1", page, writer.mapper(), client);
+
+        assertThat(failure(new Reply.Streamed(stream, Position.ZERO, CausalContext.EMPTY))).isSameAs(brokenPipe);
     }
 
     @Test
     void aDefectStaysOne() {
-        assertThat(failure(new Faulty("a"))).isInstanceOf(RuntimeException.class).hasRootCauseMessage("a defect");
+        assertThat(failure(new Result.Ok<>(new Faulty("a"), Position.ZERO)))
+                .isInstanceOf(RuntimeException.class)
+                .hasRootCauseMessage("a defect");
     }
 
-    private Exception failure(Object body) {
+    private Exception failure(Object reply) {
         var response = new MockHttpServletResponse() {
             @Override
             public ServletOutputStream getOutputStream() {
                 return new Closed();
             }
         };
-        return catchException(() -> writer.write(new Result.Ok<>(body, Position.ZERO), 200, response));
+        return catchException(() -> writer.write(reply, 200, new MockHttpServletRequest(), response));
     }
 
     private final class Closed extends ServletOutputStream {
