@@ -121,7 +121,7 @@ final class ConsensusDriver {
 
     void onConnectionLost(NodeId peer) {
         boolean presided = paxos.presidency().map(Ballot::node).equals(Optional.of(peer));
-        perform(paxos.onConnectionLost(peer));
+        perform(paxos.onPeerLost(peer));
         if (presided && !presiding) {
             patienceEnds = now + ports.random().below(Math.max(1, heartbeat / SUSPICION_DIVISOR));
         }
@@ -239,7 +239,7 @@ final class ConsensusDriver {
             perform(paxos.onPatienceOver());
         } else if (paxos.isVoter()) {
             // While it follows this president, it keeps the other voters from electing a new one.
-            paxos.presidency().ifPresent(silent -> perform(paxos.onConnectionLost(silent.node())));
+            paxos.presidency().ifPresent(silent -> perform(paxos.onPeerLost(silent.node())));
         }
     }
 

@@ -331,9 +331,9 @@ public final class PaxosNode {
         return effects.taken();
     }
 
-    /** Call this if the connection to a peer is lost. If the peer presided, this node no longer follows it. */
-    public List<Effect> onConnectionLost(NodeId peer) {
-        proposer.onConnectionLost(peer);
+    /** Call this if a peer is silent, or its connection is lost. If it presided, this node no longer follows it. */
+    public List<Effect> onPeerLost(NodeId peer) {
+        proposer.onPeerLost(peer);
         return effects.taken();
     }
 

@@ -365,7 +365,7 @@ final class Proposer {
         }
     }
 
-    void onConnectionLost(NodeId peer) {
+    void onPeerLost(NodeId peer) {
         if (role instanceof Following following
                 && following.presidency().map(Ballot::node).equals(Optional.of(peer))) {
             become(Following.NOBODY);

@@ -199,7 +199,7 @@ public final class NodeClient {
 
     /** Waits until this node has applied a position. Returns a problem after {@link #REQUEST_TIME}. */
     public Result<Result.Done> awaitPosition(Position wanted, RequestContext request) {
-        var applied = new Position(status().appliedThrough().number());
+        var applied = applied();
         if (!wanted.isAfter(applied)) {
             return Result.done(applied);
         }
@@ -291,7 +291,10 @@ public final class NodeClient {
     }
 
     private <T> Result<T> failed(ProblemType type, String detail) {
-        var applied = coordinator.status().appliedThrough();
-        return new Result.Failed<>(Problems.of(type, detail), new Position(applied.number()));
+        return new Result.Failed<>(Problems.of(type, detail), applied());
+    }
+
+    private Position applied() {
+        return new Position(status().appliedThrough().number());
     }
 }

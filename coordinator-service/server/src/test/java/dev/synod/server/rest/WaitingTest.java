@@ -6,7 +6,9 @@ import dev.synod.api.ProblemType;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.Answer;
 import dev.synod.server.rest.http.HeapLimits;
 import java.io.IOException;
 import java.time.Duration;
@@ -221,13 +223,17 @@ class WaitingTest {
     @Test
     void aRequestThatWaitsForAPositionCountsAsWaiting() throws IOException {
         Eventually.await("earlier requests have ended", () -> waitingPlaces.availablePermits() == limits.waiting());
-        long next = http.get("/v1/locks/" + lock).is(200).position() + 2;
+        var far = new Position(1_000_000_000);
+        var reached = new CompletableFuture<Answer<?>>();
+        String request = putRequest("60s").replace("Host:", "Synod-After: " + far.number() + "\r\nHost:");
+        coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, reached);
         try (var client = PlainConnection.to(http.port())) {
-            client.send(putRequest("60s").replace("Host:", "Synod-After: " + next + "\r\nHost:"));
+            client.send(request);
             Eventually.await("it waits", () -> waitingPlaces.availablePermits() < limits.waiting());
             assertThat(waiting()).as("not yet for the lock").isZero();
 
             http.delete(path("first")).is(204);
+            reached.complete(new Answer.Done<>(far, far));
 
             assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
         }

@@ -5,6 +5,7 @@ import static dev.synod.server.rest.CallersUnderTest.json;
 import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.node.Answer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,9 @@ class WithdrawnCallersTest {
 
     @Autowired
     private Http http;
+
+    @Autowired
+    private ScriptedCoordinator coordinator;
 
     @DynamicPropertySource
     static void callers(DynamicPropertyRegistry registry) {
@@ -69,6 +74,19 @@ class WithdrawnCallersTest {
             assertThat(end.get(10, TimeUnit.SECONDS)).isEqualTo(status);
         }
         assertThat(queue()).isZero();
+    }
+
+    @Test
+    void alsoWhileItWaitsForAPosition() throws Exception {
+        var neverReached = new CompletableFuture<Answer<?>>();
+        coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, neverReached);
+        int asked = coordinator.asked();
+        var end = status(http.to("/v1/locks/l").header("Synod-After", "1000000000").GET());
+        Eventually.await("it waits", () -> coordinator.asked() > asked);
+
+        CallersUnderTest.write(FILE, OPERATOR);
+
+        assertThat(end.get(10, TimeUnit.SECONDS)).isEqualTo(401);
     }
 
     private HttpResponse<Stream<String>> open(HttpRequest.Builder request) throws Exception {
