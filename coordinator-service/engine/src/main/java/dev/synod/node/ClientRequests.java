@@ -43,6 +43,7 @@ final class ClientRequests {
     private long now;
     private long keepAlivesDue;
     private Optional<String> obstacle = Optional.empty();
+    private Optional<String> refusal = Optional.empty();
 
     /** @param isAlone whether this node is the only voter */
     ClientRequests(
@@ -62,16 +63,20 @@ final class ClientRequests {
         this.isAlone = isAlone;
     }
 
-    /** @param notServing why this node must refuse every request; empty if it serves */
-    void beginTurn(long time, Optional<String> notServing) {
+    /**
+     * @param notServing why this node must refuse every request; empty if it serves
+     * @param notApplying why it applies no more decrees, and so can only answer local reads; empty if it applies them
+     */
+    void beginTurn(long time, Optional<String> notServing, Optional<String> notApplying) {
         now = time;
         obstacle = notServing;
+        refusal = notServing.isPresent() ? notServing : notApplying;
     }
 
     /** Refuses a request if this node must not answer, or too many wait already. */
     private <T> boolean isRefused(CompletableFuture<Answer<T>> answer, int shares) {
-        if (obstacle.isPresent()) {
-            return answer.complete(new Answer.NotServing<>(obstacle.get()));
+        if (refusal.isPresent()) {
+            return answer.complete(new Answer.NotServing<>(refusal.get()));
         }
         boolean full = commands.size() + reads.size() + state.waiting() >= (long) shares * limit;
         return full && answer.complete(new Answer.Overloaded<>());

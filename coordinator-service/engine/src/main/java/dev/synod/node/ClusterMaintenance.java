@@ -394,6 +394,13 @@ final class ClusterMaintenance {
         return consensus.votingRight().outdated().or(digests::obstacle);
     }
 
+    /** Why this node takes no more decrees until an operator helps, and the remedy; empty if it takes them. */
+    Optional<String> whyNotApplying() {
+        return consensus.isDiskFull() && room().isFull()
+                ? Optional.of("its disk is full, and its memory has no room for more changes. Free some disk space")
+                : Optional.empty();
+    }
+
     NodeStatus.Membership membership() {
         var right = consensus.votingRight();
         return new NodeStatus.Membership(

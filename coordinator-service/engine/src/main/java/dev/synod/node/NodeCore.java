@@ -92,7 +92,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         counters.commands().beginTurn(now, ports.clock().wall());
         consensus.beginTurn(now);
         commands.useLevel(consensus.governing().level());
-        clients.beginTurn(now, maintenance.obstacle());
+        clients.beginTurn(now, maintenance.obstacle(), maintenance.whyNotApplying());
     }
 
     /** Returns the time at which the turn ended. */

@@ -112,6 +112,28 @@ class LedgerBytesTest {
         assertThat(follower.status().ready()).isTrue();
     }
 
+    /** It could not apply them, so their clients would wait in vain, and not know whether they took effect. */
+    @Test
+    void makeANodeWithAFullDiskRefuseRequestsAtOnce() {
+        var session = table.openSession();
+        var follower = table.others(table.president()).getFirst();
+        table.fillDisk(follower.status().self(), true);
+        for (int round = 0; round < 30; round++) {
+            publish(session, 20).forEach(answer -> assertThat(table.wait(answer)).isInstanceOf(Answer.Done.class));
+            table.advance(Duration.ofMillis(100));
+        }
+        var harmless = new Command.BreakLock(new LockName("a"));
+
+        assertThat(table.wait(follower.submit(harmless, Duration.ofSeconds(5))))
+                .isInstanceOfSatisfying(
+                        Answer.NotServing.class, refused -> assertThat(refused.reason()).contains("disk is full"));
+        assertThat(table.wait(follower.readLocally(state -> true))).as("for doctor").isInstanceOf(Answer.Done.class);
+
+        table.fillDisk(follower.status().self(), false);
+        table.advance(Duration.ofSeconds(10));
+        assertThat(table.wait(follower.submit(harmless, WITHIN))).isInstanceOf(Answer.Done.class);
+    }
+
     /** A disk may have room for votes and none for a snapshot. Its president would propose nothing, and preside on. */
     @Test
     void areLeftToAnotherPresidentWhereSnapshotsFail() {

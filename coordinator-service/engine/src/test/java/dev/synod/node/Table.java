@@ -319,6 +319,9 @@ final class Table {
         for (int left = 20_000; left > 0 && !answer.isDone(); left--) {
             advance(Duration.ofMillis(1));
         }
+        if (!answer.isDone()) {
+            throw new AssertionError("no answer within 20 s");
+        }
         return answer.join();
     }
 
