@@ -12,7 +12,14 @@ import tools.jackson.databind.JsonNode;
 /** Shows the cluster's status, as one of its instances sees it. */
 @Command(
         name = "status",
-        description = "Shows the cluster's status, as one instance sees it.",
+        description = {
+            "Shows the cluster's status, as one instance sees it. To find problems, use synod doctor.",
+            "",
+            "The president is the node that leads the cluster. Its ballot is like a term in Raft. The ledger is the log"
+                    + " of changes, and a slot is a place in it. A slot is chosen when a majority has stored it, and"
+                    + " applied when the node's state includes it. Observers learn the ledger, but do not vote.",
+            ""
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the instance is ready, or hears a president if its readiness is on another port",

@@ -73,11 +73,13 @@ final class InstanceCheck {
 
     private void checkReleases(JsonNode cluster) {
         var releases = cluster.path("members").valueStream()
-                .map(member -> member.path("release").asString("unknown"))
+                .flatMap(member -> member.path("release").stringValueOpt().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
         findings.add(Finding.ok(
-                "releases", "Releases: " + releases + "; feature level " + cluster.path("level").asString() + "."));
+                "releases",
+                "Releases of the connected members: " + (releases.isEmpty() ? "none" : releases) + "; feature level "
+                        + cluster.path("level").asString() + "."));
     }
 
     private void checkMachine(String node) {
