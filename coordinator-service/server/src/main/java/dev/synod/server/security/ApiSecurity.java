@@ -3,6 +3,7 @@ package dev.synod.server.security;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.ProblemResponses;
+import dev.synod.server.security.CallerCertificates.NoLongerValidException;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
@@ -12,8 +13,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
@@ -30,6 +33,7 @@ import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.WebAttributes;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.preauth.x509.X509AuthenticationFilter;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -46,18 +50,34 @@ class ApiSecurity {
     /** The OpenAPI document is public. */
     private static final String PAGE = "/v1/openapi.json";
 
+    private static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
+
     @Bean
     CallersFile callersFile(Environment environment) {
         return CallersFile.open(Path.of(environment.getRequiredProperty(ApiSecurityConfiguration.FILE)));
     }
 
     @Bean
+    CallerCertificates callerCertificates(Environment environment, SslBundles bundles) {
+        var certificates = new CallerCertificates();
+        Optional.ofNullable(environment.getProperty("server.ssl.bundle"))
+                .filter(bundles.getBundleNames()::contains)
+                .ifPresent(name -> bundles.addBundleUpdateHandler(name, certificates::renew));
+        return certificates;
+    }
+
+    @Bean
     SecurityFilterChain knownCallersOnly(
-            HttpSecurity http, CallersFile file, ObjectProvider<JwtDecoder> decoder, JsonMapper mapper) {
-        var recognizer = new CallerAuthentication(file, decoder.stream().findFirst());
+            HttpSecurity http,
+            CallersFile file,
+            ObjectProvider<JwtDecoder> decoder,
+            CallerCertificates validity,
+            JsonMapper mapper) {
+        var recognizer = new CallerAuthentication(file, decoder.stream().findFirst(), validity);
         var unknown = new UnauthenticatedEntryPoint(mapper);
         var certificates = new X509AuthenticationFilter();
         certificates.setPrincipalExtractor(certificate -> certificate);
+        certificates.setAuthenticationDetailsSource(request -> request.getAttribute(CERTIFICATE_CHAIN));
         certificates.setAuthenticationManager(recognizer);
         return http.securityMatcher(API)
                 .addFilter(certificates)
@@ -124,7 +144,17 @@ class ApiSecurity {
                 case CredentialsExpiredException _ -> refuse("These credentials have expired.", true, response);
                 case BadCredentialsException _, OAuth2AuthenticationException _ ->
                     refuse("These credentials are unknown.", true, response);
-                default -> refuse("This request needs a bearer token or a known client certificate.", false, response);
+                default -> refuseWithoutToken(request, response);
+            }
+        }
+
+        private void refuseWithoutToken(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            if (request.getAttribute(WebAttributes.AUTHENTICATION_EXCEPTION) instanceof NoLongerValidException) {
+                response.setHeader(HttpHeaders.CONNECTION, "close");
+                refuse("This certificate has expired, or its authority is no longer trusted. Connect again with a new"
+                        + " one.", false, response);
+            } else {
+                refuse("This request needs a bearer token or a known client certificate.", false, response);
             }
         }
 

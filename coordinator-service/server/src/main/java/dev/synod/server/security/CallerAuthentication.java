@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.slf4j.Logger;
@@ -33,11 +34,13 @@ final class CallerAuthentication implements AuthenticationManager {
 
     private final CallersFile file;
     private final Optional<JwtDecoder> decoder;
+    private final CallerCertificates certificates;
 
     /** @param decoder verifies JWTs with the keys of their issuer; empty if none is configured */
-    CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder) {
+    CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder, CallerCertificates certificates) {
         this.file = file;
         this.decoder = decoder;
+        this.certificates = certificates;
     }
 
     @Override
@@ -46,9 +49,8 @@ final class CallerAuthentication implements AuthenticationManager {
                 switch (shown) {
                     case BearerTokenAuthenticationToken bearer -> bearing(bearer.getToken());
                     case PreAuthenticatedAuthenticationToken token
-                    when token.getPrincipal() instanceof X509Certificate certificate ->
-                        new Proofs(certified(certificate), Optional.of(certificate.getNotAfter().toInstant()));
-                    default -> new Proofs(List.of(), Optional.empty());
+                    when token.getDetails() instanceof X509Certificate[] chain -> presenting(List.of(chain));
+                    default -> new Proofs(List.of(), now -> true);
                 };
         return switch (file.callers().authenticate(proofs.credentials(), Instant.now())) {
             case CallerLookup.Known(var caller) -> {
@@ -60,14 +62,13 @@ final class CallerAuthentication implements AuthenticationManager {
         };
     }
 
-    /** What a caller has shown, and when that expires by itself. */
-    private record Proofs(List<Credential> credentials, Optional<Instant> expires) {}
+    /** What a caller has shown, and whether that is still valid at some time, whatever the file says. */
+    private record Proofs(List<Credential> credentials, Predicate<Instant> isValid) {}
 
     /** Why a request that lasts must end: its credentials are no longer valid, or the caller has lost a right. */
     private Optional<Problem> refusal(Caller caller, Proofs proofs) {
         Instant now = Instant.now();
-        boolean isExpired = proofs.expires().filter(end -> !now.isBefore(end)).isPresent();
-        if (isExpired
+        if (!proofs.isValid().test(now)
                 || !(file.callers().authenticate(proofs.credentials(), now) instanceof CallerLookup.Known(var known))) {
             return Optional.of(Problem.of(
                     ProblemType.UNAUTHENTICATED, "These credentials are no longer valid.", Map.of()));
@@ -85,7 +86,15 @@ final class CallerAuthentication implements AuthenticationManager {
         boolean isJwt = secret.chars().filter(letter -> letter == '.').count() == 2;
         var token = isJwt ? decoder.flatMap(issuer -> verified(issuer, secret)) : Optional.<Jwt>empty();
         token.map(Jwt::getSubject).map(Credential.Jwt::new).ifPresent(proofs::add);
-        return new Proofs(proofs, token.map(Jwt::getExpiresAt));
+        var expires = token.map(Jwt::getExpiresAt);
+        return new Proofs(proofs, now -> expires.map(now::isBefore).orElse(true));
+    }
+
+    private Proofs presenting(List<X509Certificate> chain) {
+        if (!certificates.isStillValid(chain, Instant.now())) {
+            throw new CallerCertificates.NoLongerValidException();
+        }
+        return new Proofs(certified(chain.getFirst()), now -> certificates.isStillValid(chain, now));
     }
 
     private static Optional<Jwt> verified(JwtDecoder decoder, String token) {
