@@ -32,6 +32,9 @@ public final class Admission {
 
     private final ClientPlaces places = new ClientPlaces();
 
+    /** Large bodies arrive while a thread waits for them, so these requests have places of their own. */
+    private final ClientPlaces sending = new ClientPlaces();
+
     /** How many places the requests of {@link RequestPriority#KEEPING} have. Keep-alives wait there for each other. */
     private final AtomicInteger keeping = new AtomicInteger();
 
@@ -99,6 +102,29 @@ public final class Admission {
         return hasEntered;
     }
 
+    /** Takes a place for a request whose body of so many bytes may not have arrived yet; false if there is none. */
+    boolean enterLarge(ServedConnection connection, long bytes) {
+        return connection.enter(sending, limits.sending(), bytes);
+    }
+
+    /**
+     * Whether large requests are in service, and may soon have half of their places.
+     *
+     * @param coming how many others may soon take one
+     */
+    boolean isBusyWithLarge(int coming) {
+        return sending.taken() > 0 && sending.taken() + coming >= limits.sending() / 2;
+    }
+
+    /**
+     * Whether a large request finds no place, even if a slow client leaves.
+     *
+     * @param coming how many others will soon take one
+     */
+    boolean refusesLarge(int coming) {
+        return sending.taken() + coming >= limits.sending() && !sending.makeRoom();
+    }
+
     /**
      * Whether even requests of lower importance find a place.
      *
@@ -146,5 +172,6 @@ public final class Admission {
 
     void disconnectLate() {
         places.disconnectLate();
+        sending.disconnectLate();
     }
 }

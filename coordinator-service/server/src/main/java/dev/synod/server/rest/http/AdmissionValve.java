@@ -18,9 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class AdmissionValve extends ValveBase {
 
-    /** Large bodies arrive while a thread waits for them, so these requests have places of their own. */
-    private final ClientPlaces sending = new ClientPlaces();
-
     private final ClientPlaces refused = new ClientPlaces();
     private final Admission admission;
     private final HeapLimits limits;
@@ -47,7 +44,7 @@ public final class AdmissionValve extends ValveBase {
                 Objects.requireNonNullElse(request.getQueryString(), ""));
         var connection = processor.connection();
         boolean isAdmitted = processor.isSending()
-                ? connection.enter(sending, limits.sending(), processor.bodyBytes())
+                ? admission.enterLarge(connection, processor.bodyBytes())
                 : admission.enter(connection, priority);
         if (!isAdmitted) {
             refuse(processor, request, response);
@@ -78,7 +75,6 @@ public final class AdmissionValve extends ValveBase {
     @Override
     public void backgroundProcess() {
         admission.disconnectLate();
-        sending.disconnectLate();
         refused.disconnectLate();
     }
 }

@@ -11,16 +11,21 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  */
 final class ComingRequests {
 
-    /**
-     * What is known of a connection's request.
-     *
-     * @param isWhole whether all of it has arrived. Otherwise it needs no place, perhaps for ever
-     * @param hasReturned whether the {@link RequestLoop} gave it back. Then it must not join the loop's queue again
-     */
-    record Coming(boolean isWhole, boolean hasReturned) {}
+    /** What has been read of a connection's request. */
+    enum Kind {
+        /** Nothing, or nothing usual. It needs no place, perhaps for ever. */
+        UNKNOWN,
+        WHOLE,
+        /** The header, and the beginning of a body that is too large for the connection's buffer. */
+        LARGE
+    }
+
+    /** @param hasReturned whether the {@link RequestLoop} gave it back. Then it must not join the loop's queue again */
+    record Coming(Kind kind, boolean hasReturned) {}
 
     private final Map<SocketWrapperBase<?>, Coming> all = new ConcurrentHashMap<>();
     private final AtomicInteger whole = new AtomicInteger();
+    private final AtomicInteger large = new AtomicInteger();
     private final AtomicInteger returned = new AtomicInteger();
 
     /** Does nothing if the connection is closed. */
@@ -46,8 +51,8 @@ final class ComingRequests {
     }
 
     private void count(Coming coming, int change) {
-        if (coming.isWhole()) {
-            whole.addAndGet(change);
+        if (coming.kind() != Kind.UNKNOWN) {
+            (coming.kind() == Kind.WHOLE ? whole : large).addAndGet(change);
         }
         if (coming.hasReturned()) {
             returned.addAndGet(change);
@@ -60,6 +65,10 @@ final class ComingRequests {
 
     int whole() {
         return whole.get();
+    }
+
+    int large() {
+        return large.get();
     }
 
     int returned() {

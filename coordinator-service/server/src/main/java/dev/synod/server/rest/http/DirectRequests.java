@@ -179,6 +179,10 @@ public final class DirectRequests {
             }
         }
 
+        boolean isKeeping() {
+            return call.request().priority() == RequestPriority.KEEPING;
+        }
+
         /** Goes on as far as an event loop may. Returns the node's answer if only that is missing. */
         Optional<CompletableFuture<?>> takeShortSteps() {
             while (left instanceof Deferred.Step<?> step) {

@@ -1,6 +1,7 @@
 package dev.synod.server.rest.http;
 
 import dev.synod.server.rest.http.ComingRequests.Coming;
+import dev.synod.server.rest.http.ComingRequests.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     private final ClientPlaces places = new ClientPlaces();
     private final Map<SocketWrapperBase<NioChannel>, Incomplete> incomplete = new ConcurrentHashMap<>();
     private final ComingRequests coming = new ComingRequests();
+    private final RefusedBodies refusedBodies = new RefusedBodies(HEADER_TIME);
 
     private volatile int most = Integer.MAX_VALUE;
     private volatile Semaphore buffers = new Semaphore(Integer.MAX_VALUE);
@@ -90,7 +92,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         boolean hasBegun = socket.getCurrentProcessor() != null;
         if (!hasBegun && socket instanceof NioSocketWrapper nio) {
-            var next = next(nio, hasReturned);
+            var next = refusedBodies.has(nio) ? dropBody(nio) : next(nio, hasReturned);
             if (next != Next.TOMCAT) {
                 return next == Next.CLOSED ? SocketState.CLOSED : SocketState.LONG;
             }
@@ -140,51 +142,72 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     }
 
     private boolean handleAtOnce(SocketWrapperBase<NioChannel> socket, boolean hasReturned) {
-        var need = Need.THREAD;
+        var forThread = Optional.of(Kind.UNKNOWN);
         if (isWorthReading(socket) && socket.getLock().tryLock()) {
             try {
-                need = readAtOnce((NioSocketWrapper) socket, hasReturned);
+                forThread = readAtOnce((NioSocketWrapper) socket, hasReturned);
             } finally {
                 socket.getLock().unlock();
             }
         }
-        if (need == Need.NOTHING) {
-            return true;
-        }
-        coming.add(socket, new Coming(need == Need.THREAD_AND_PLACE, hasReturned));
-        return false;
+        forThread.ifPresent(kind -> coming.add(socket, new Coming(kind, hasReturned)));
+        return forThread.isEmpty();
     }
 
     private boolean isWorthReading(SocketWrapperBase<NioChannel> socket) {
         return admission.isPresent()
-                && !admission.get().isQuiet(coming.size())
+                && (!admission.get().isQuiet(coming.size()) || admission.get().isBusyWithLarge(coming.size()))
                 && socket.getCurrentProcessor() == null
                 && socket instanceof NioSocketWrapper
                 && !(socket.getSocket() instanceof SecureNioChannel);
     }
 
-    /** What a connection needs now. */
-    private enum Need {
-        /** Its request is incomplete, waits in the loop's queue, or was refused. */
-        NOTHING,
-        THREAD,
-        THREAD_AND_PLACE
-    }
-
-    private Need readAtOnce(NioSocketWrapper socket, boolean hasReturned) {
+    /** Returns what a thread must go on with; empty if the request is incomplete, queued or refused. */
+    private Optional<Kind> readAtOnce(NioSocketWrapper socket, boolean hasReturned) {
+        if (refusedBodies.has(socket)) {
+            dropBody(socket);
+            return Optional.empty();
+        }
         var arrived = read(socket);
         if (arrived.isPresent() && !arrived.get().isReady()) {
-            return Need.NOTHING;
+            return Optional.empty();
         }
         var request = arrived.flatMap(RequestFrame::request);
         if (request.isEmpty()) {
-            return Need.THREAD;
+            int missing = arrived.map(RequestFrame::missingBytes).orElse(0);
+            return missing == 0 ? Optional.of(Kind.UNKNOWN) : admitLarge(socket, missing);
         }
-        if (!lacksPlace(request.get(), coming.whole())) {
-            return Need.THREAD_AND_PLACE;
+        if (lacksPlace(request.get(), coming.whole())) {
+            queueOrRefuse(socket, request.get(), hasReturned);
+            return Optional.empty();
         }
-        queueOrRefuse(socket, request.get(), hasReturned);
-        return Need.NOTHING;
+        // A thread would begin after those of all large requests. The loop does not wait for them.
+        boolean overtakes = request.get().priority() == RequestPriority.KEEPING
+                && admission.orElseThrow().isBusyWithLarge(coming.size())
+                && queue(socket, request.get(), hasReturned);
+        return overtakes ? Optional.empty() : Optional.of(Kind.WHOLE);
+    }
+
+    /**
+     * Refuses a large request if it would find no place. Threads begin in order, so many of them that only refuse
+     * would keep probes and keep-alives waiting.
+     */
+    private Optional<Kind> admitLarge(NioSocketWrapper socket, int missingBytes) {
+        var rules = admission.orElseThrow();
+        if (!rules.refusesLarge(coming.large())) {
+            return Optional.of(Kind.LARGE);
+        }
+        if (rules.refuse(socket)) {
+            refusedBodies.add(socket, missingBytes);
+            dropBody(socket);
+        } else {
+            socket.close();
+        }
+        return Optional.empty();
+    }
+
+    private Next dropBody(NioSocketWrapper socket) {
+        return refusedBodies.drop(socket) ? Next.SENDING : awaitNext(socket);
     }
 
     /** What happens next to a connection. */
@@ -316,17 +339,21 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
      * for a refusal, and the connection stays open.
      */
     private Next queueOrRefuse(NioSocketWrapper socket, DirectRequest request, boolean hasReturned) {
-        boolean isQueued = !hasReturned
-                && !(socket.getSocket() instanceof SecureNioChannel)
-                && (loop.isPresent() || direct.get().flatMap(answering -> answering.readDeferred(request)).isPresent())
-                && loop().enqueue(socket, request);
-        if (isQueued) {
+        if (queue(socket, request, hasReturned)) {
             return Next.SENDING;
         }
         if (!admission.orElseThrow().refuse(socket)) {
             socket.close();
         }
         return awaitNext(socket);
+    }
+
+    /** Passes a request to the loop's queue; false if it cannot go there. */
+    private boolean queue(NioSocketWrapper socket, DirectRequest request, boolean hasReturned) {
+        return !hasReturned
+                && !(socket.getSocket() instanceof SecureNioChannel)
+                && (loop.isPresent() || direct.get().flatMap(answering -> answering.readDeferred(request)).isPresent())
+                && loop().enqueue(socket, request);
     }
 
     private Next awaitNext(NioSocketWrapper socket) {
@@ -364,6 +391,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         tomcat.release(socket);
         forget(socket);
         coming.remove(socket);
+        refusedBodies.remove(socket);
     }
 
     @Override

@@ -85,9 +85,22 @@ final class RequestFrame {
         int body = length == null ? 0 : length;
         // If the length is told in any other way, only Tomcat may decide where the request ends.
         boolean isOne = isWhole && isPlain && !isExpecting && buffer.position() - at == body;
-        if (!isOne) {
-            return Optional.empty();
+        return isOne ? request(body) : Optional.empty();
+    }
+
+    /**
+     * Returns how many bytes of the body have not been read yet. It is 0 unless the request is as ordinary as {@link
+     * #request} demands, and its body within the {@link BodyLimit}.
+     */
+    int missingBytes() {
+        if (!isWhole || !isPlain || isExpecting || length == null || length > BodyLimit.BYTES) {
+            return 0;
         }
+        int missing = length - (buffer.position() - at);
+        return missing > 0 && request(0).isPresent() ? missing : 0;
+    }
+
+    private Optional<DirectRequest> request(int body) {
         String line = text(0, firstLine - 2);
         int method = line.indexOf(' ');
         int path = line.length() - VERSION.length();

@@ -93,7 +93,7 @@ final class RequestLoop {
         return hasRoomFor(socket) && loop.soon(() -> take(socket));
     }
 
-    /** As {@link #borrow}, for a connection with a request in its buffer that found no place. */
+    /** As {@link #borrow}, for a connection with a request in its buffer. The request first waits in the queue. */
     boolean enqueue(NioSocketWrapper socket, DirectRequest request) {
         return hasRoomFor(socket) && loop.soon(() -> take(socket).ifPresent(taken -> taken.queueOrRefuse(request)));
     }
@@ -227,9 +227,14 @@ final class RequestLoop {
             }
         }
 
+        /** Whether a keep-alive or a release runs. It stays here: on a busy instance, a thread may begin too late. */
+        private boolean isKeeping() {
+            return running.isPresent() && running.get().isKeeping();
+        }
+
         /** Works unless the round is over. An exception must not reach the loop, which would pause. */
         private void work(Work work) {
-            if (spent >= ROUND_NANOS) {
+            if (spent >= ROUND_NANOS && !isKeeping()) {
                 leave();
                 return;
             }
@@ -362,7 +367,7 @@ final class RequestLoop {
         private void sweep(long now) {
             if (isClosed || (running.isEmpty() && (now - since > IDLE_NANOS || socket.isClosed()))) {
                 ended();
-            } else if (running.isPresent() && now - since > WAITING_NANOS) {
+            } else if (running.isPresent() && now - since > WAITING_NANOS && !isKeeping()) {
                 leave();
             }
         }

@@ -74,6 +74,29 @@ class RequestFrameTest {
         assertThat(priority(text)).isEmpty();
     }
 
+    /** The same holds for the body of a refused request. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PUT + "Content-Length: 5000 \r\n\r\n{",
+                PUT + "Content-Length: 5000\r\nContent-Length: 9000\r\n\r\n{",
+                PUT + "Content-Length: 5000\r\nTransfer-Encoding: chunked\r\n\r\n{",
+                PUT + "Content-Length: 5000\r\nExpect: 100-continue\r\n\r\n",
+                PUT + "Content-Length: 5000\r\nConnection: close\r\n\r\n{",
+                PUT + "Content-Length: 2000000\r\n\r\n{",
+                PUT + "Content-Length: 2\r\n\r\n{}GET /next",
+                PUT + "Content-Length: 5000\r\n",
+                "HEAD /v1/locks HTTP/1.1\r\nContent-Length: 5000\r\n\r\n{"
+            })
+    void onlyTomcatDropsTheRestOfAnUnusualRequest(String text) {
+        assertThat(frame(text).missingBytes()).isZero();
+    }
+
+    @Test
+    void knowsHowMuchOfABodyIsMissing() {
+        assertThat(frame(PUT + "Content-Length: 5000\r\n\r\n{").missingBytes()).isEqualTo(4_999);
+    }
+
     @Test
     void aWholeRequestHasAPriority() {
         assertThat(priority(PUT + "\r\n")).contains(RequestPriority.ORDINARY);
@@ -85,9 +108,11 @@ class RequestFrameTest {
     }
 
     private static Optional<RequestPriority> priority(String text) {
-        return RequestFrame.of(ByteBuffer.allocate(1_000).put(text.getBytes(StandardCharsets.US_ASCII)))
-                .request()
-                .map(DirectRequest::priority);
+        return frame(text).request().map(DirectRequest::priority);
+    }
+
+    private static RequestFrame frame(String text) {
+        return RequestFrame.of(ByteBuffer.allocate(1_000).put(text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static boolean isReady(String text, int capacity) {

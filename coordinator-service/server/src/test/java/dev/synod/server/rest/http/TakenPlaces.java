@@ -26,13 +26,21 @@ public final class TakenPlaces implements AutoCloseable {
         this(context, RequestPriority.ORDINARY);
     }
 
-    private TakenPlaces(WebServerApplicationContext context, RequestPriority priority) {
+    private TakenPlaces(Admission admission) {
+        this.admission = admission;
+    }
+
+    private static Admission admission(WebServerApplicationContext context) {
         var server = (TomcatWebServer) Objects.requireNonNull(context.getWebServer());
         var valve = Stream.of(server.getTomcat().getEngine().getPipeline().getValves())
                 .filter(AdmissionValve.class::isInstance)
                 .findFirst()
                 .orElseThrow();
-        admission = (Admission) Objects.requireNonNull(ReflectionTestUtils.getField(valve, "admission"));
+        return (Admission) Objects.requireNonNull(ReflectionTestUtils.getField(valve, "admission"));
+    }
+
+    private TakenPlaces(WebServerApplicationContext context, RequestPriority priority) {
+        this(admission(context));
         do {
             taken.add(new ServedConnection(() -> null));
         } while (admission.enter(taken.getLast(), priority));
@@ -40,6 +48,25 @@ public final class TakenPlaces implements AutoCloseable {
             taken.add(new ServedConnection(() -> null));
             admission.enter(taken.getLast(), RequestPriority.OPERATING);
         }
+    }
+
+    /** Takes only the places for requests with large bodies. */
+    public static TakenPlaces ofLargeRequests(WebServerApplicationContext context) {
+        var places = new TakenPlaces(admission(context));
+        do {
+            places.taken.add(new ServedConnection(() -> null));
+        } while (places.admission.enterLarge(places.taken.getLast(), 0));
+        return places;
+    }
+
+    /** Whether a large request has a place. It still has it for a moment after its answer. */
+    public static boolean hasLargeRequests(WebServerApplicationContext context) {
+        return admission(context).isBusyWithLarge(1_000_000);
+    }
+
+    /** How many requests were refused without a thread. */
+    public long refusedAtOnce() {
+        return (long) admission.refused();
     }
 
     /** Takes the places for keep-alives too. */
