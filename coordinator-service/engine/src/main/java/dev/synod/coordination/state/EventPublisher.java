@@ -187,7 +187,7 @@ final class EventPublisher {
     private Optional<Outcome> bound(Command.Publish asked, Transition transition) {
         if (topics.isFullFor(asked.topic(), cursors, transition.at())) {
             return Optional.of(new Outcome.QuotaReached("limit reached: " + bounds.topics()
-                    + " topics. Delete some that are no longer used."));
+                    + " topics of all callers. Delete some that are no longer used."));
         }
         return topics.backlog().map(Outcome.BacklogFull::new);
     }
@@ -229,7 +229,7 @@ final class EventPublisher {
         var cursor = new CursorTable.Cursor(asked.topic(), asked.consumer());
         Optional<Long> before = cursors.find(asked.topic(), asked.consumer());
         if (before.isEmpty() && cursors.count() >= bounds.cursors()) {
-            return () -> new Outcome.QuotaReached("limit reached: " + bounds.cursors() + " cursors");
+            return () -> new Outcome.QuotaReached("limit reached: " + bounds.cursors() + " cursors of all topics");
         }
         if (before.isEmpty() && cursors.isFullFor(asked.topic())) {
             return () -> new Outcome.QuotaReached(

@@ -170,7 +170,8 @@ final class RunTable {
             return refusal.get();
         }
         if (job.isEmpty() && jobs.size() >= quotas.runs().jobs() && !deleteLongestIdle()) {
-            return new Outcome.QuotaReached("limit reached: " + quotas.runs().jobs() + " jobs with claimed runs");
+            return new Outcome.QuotaReached(
+                    "limit reached: " + quotas.runs().jobs() + " jobs with claimed runs, of all callers");
         }
         boolean full = job.filter(entry -> entry.size() >= quotas.runs().runs()).isPresent();
         boolean makesRoom = full || bytes > sessions.meter().limit() / SHARES_OF_RUNS;

@@ -135,7 +135,7 @@ final class SessionTable {
     }
 
     Outcome quotaReached() {
-        return new Outcome.QuotaReached("limit reached: " + quotas.sessions().open() + " open sessions");
+        return new Outcome.QuotaReached("limit reached: " + quotas.sessions().open() + " open sessions of all callers");
     }
 
     /** Returns the refusal if an open session would own more of these than one session may. */

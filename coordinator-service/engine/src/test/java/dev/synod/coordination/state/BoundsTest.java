@@ -38,10 +38,10 @@ class BoundsTest {
             var last = play.open("q");
             var open = new Command.OpenSession(new ProcessName("r"), Play.TTL, Map.of(), Optional.empty());
 
-            assertQuota(play.say(open), "limit reached: 2 open sessions");
-            assertQuota(play.ask(Ask.of("ledger", "a")), "limit reached: 2 open sessions");
+            assertQuota(play.say(open), "limit reached: 2 open sessions of all callers");
+            assertQuota(play.ask(Ask.of("ledger", "a")), "limit reached: 2 open sessions of all callers");
             var owner = new Owner.OwnSession(new ProcessName("r"), Play.TTL);
-            assertQuota(play.enter("x", owner, 0), "limit reached: 2 open sessions");
+            assertQuota(play.enter("x", owner, 0), "limit reached: 2 open sessions of all callers");
             play.close(last);
             assertThat(play.say(open)).isInstanceOf(Outcome.SessionOpened.class);
         }

@@ -156,7 +156,7 @@ class DeletionTest {
             List.of("a", "b", "c").forEach(job -> claim(job, hour(1)));
 
             assertThat(claim("d", hour(1))).isEqualTo(
-                    new Outcome.QuotaReached("limit reached: 3 jobs with claimed runs"));
+                    new Outcome.QuotaReached("limit reached: 3 jobs with claimed runs, of all callers"));
         }
     }
 

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to one peer: a stream, and a new one whenever it ends. Everything except {@link #isOpen} and {@link
- * #send} runs on the event loop.
+ * The connection to one peer: a stream, and a new one whenever it ends. Everything except {@link #isOpen}, {@link
+ * #lastRefusal} and {@link #send} runs on the event loop.
  */
 final class PeerConnection implements OutgoingStream.Events {
 
@@ -43,6 +43,7 @@ final class PeerConnection implements OutgoingStream.Events {
     private boolean outdated;
     private int unresolved;
     private boolean closed;
+    private volatile Optional<String> lastRefusal = Optional.empty();
 
     PeerConnection(TransportContext transport, NodeId peer, PeerAddress address) {
         this.transport = transport;
@@ -57,6 +58,11 @@ final class PeerConnection implements OutgoingStream.Events {
 
     boolean isOpen() {
         return sender.isOpen();
+    }
+
+    /** Why the peer has refused the last attempt to connect; empty if it has not. */
+    Optional<String> lastRefusal() {
+        return lastRefusal;
     }
 
     void send(PeerMessage message) {
@@ -101,6 +107,7 @@ final class PeerConnection implements OutgoingStream.Events {
     @Override
     public void welcomed(OutgoingStream welcome) {
         unresolved = 0;
+        lastRefusal = Optional.empty();
         if (successor.equals(Optional.of(welcome))) {
             stream.ifPresent(OutgoingStream::leave);
             stream = successor;
@@ -154,7 +161,8 @@ final class PeerConnection implements OutgoingStream.Events {
 
     private void tell(Wire.Farewell farewell, boolean wasWelcome) {
         String reason = Handshake.printable(farewell.getReason());
-        refusal(farewell, reason).filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
+        lastRefusal = refusal(farewell, reason);
+        lastRefusal.filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
                 LOG.warn("node={} peer={} at={} refused this node: {}", transport.settings().self(), peer, address,
                         why));
         if (wasWelcome) {

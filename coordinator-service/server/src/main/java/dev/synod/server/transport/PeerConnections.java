@@ -3,6 +3,7 @@ package dev.synod.server.transport;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -61,6 +62,13 @@ final class PeerConnections {
         }
         connection.send(message);
         return true;
+    }
+
+    /** The peers that have refused the last attempt to connect, and why. */
+    SortedMap<NodeId, String> refusals() {
+        var refusals = new TreeMap<NodeId, String>();
+        connections.forEach((peer, connection) -> connection.lastRefusal().ifPresent(why -> refusals.put(peer, why)));
+        return refusals;
     }
 
     /** Closes all connections for good. Call this on the event loop. */

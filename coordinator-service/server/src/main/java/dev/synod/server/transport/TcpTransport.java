@@ -177,6 +177,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return peerServer.releases();
     }
 
+    /** The peers that have refused this node's last attempt to connect, and why. */
+    public SortedMap<NodeId, String> refusals() {
+        return connections.refusals();
+    }
+
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
         transport.guard().ifPresent(guard -> {

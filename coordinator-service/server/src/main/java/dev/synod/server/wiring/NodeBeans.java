@@ -16,6 +16,7 @@ import dev.synod.server.ops.CertificateProblems;
 import dev.synod.server.ops.ClusterHealth;
 import dev.synod.server.ops.CounterMetrics;
 import dev.synod.server.ops.LoopHealth;
+import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.ops.SizeMetrics;
 import dev.synod.server.ops.StatusMetrics;
 import dev.synod.server.ops.StatusReporter;
@@ -169,6 +170,11 @@ class NodeBeans {
     @Bean
     CertificateProblems certificateProblems(SslBundles bundles) {
         return new CertificateProblems(new SslInfo(bundles), InstantSource.system());
+    }
+
+    @Bean
+    RefusalProblems refusalProblems(PeerTransport peers) {
+        return new RefusalProblems(peers::refusals);
     }
 
     @Bean

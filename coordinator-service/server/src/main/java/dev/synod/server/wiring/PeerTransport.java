@@ -78,6 +78,10 @@ final class PeerTransport implements Transport, AutoCloseable {
         tcp.ifPresent(transport -> transport.setLevel(inForce));
     }
 
+    SortedMap<NodeId, String> refusals() {
+        return tcp.map(TcpTransport::refusals).orElseGet(TreeMap::new);
+    }
+
     SortedMap<NodeId, NodeRelease> releases() {
         return tcp.map(TcpTransport::releases).orElseGet(TreeMap::new);
     }

@@ -122,6 +122,13 @@ class ForeignAnswersTest {
         }
     }
 
+    @Test
+    void suggestsHttpsIfThePortMayHaveTls() {
+        other = new Answer(400, "This combination of host and port requires TLS.", false);
+
+        assertThat(run("status URL").text()).contains("use https://");
+    }
+
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
     void onlySynodConfirmsARelease(boolean isSynods, boolean isWarned) {

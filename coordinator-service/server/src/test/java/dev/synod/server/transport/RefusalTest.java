@@ -12,6 +12,7 @@ import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.v1.Wire;
@@ -100,6 +101,19 @@ final class RefusalTest {
         endOf(RawSender.greeting(7, "test", 2, 1));
 
         assertThat(log.lines(Level.WARN, "")).hasSize(2);
+    }
+
+    @Test
+    void aRefusalIsAProblemWhileItsPeerRuns() {
+        var red = network.start(network.settings(ONE, "red"), heard);
+        var blue = network.start(network.settings(TWO, "blue"), heard);
+        var problems = new RefusalProblems(red::refusals);
+
+        network.await("the refusal is a problem", () -> problems.problems().stream()
+                .anyMatch(item -> item.text().startsWith("Node 2 runs, but refuses this node: node 1 belongs to")));
+
+        blue.close();
+        network.await("a peer that is down refuses nothing", () -> problems.problems().isEmpty());
     }
 
     @Test
