@@ -39,7 +39,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has no room for its journal, and does not vote."
+          summary: "{{ $labels.instance }} has no room on its disk, so it cannot vote or cannot catch up."
           description: >-
             Free space on the volume, or enlarge it. The node then goes on by itself, and nothing is lost. Do not delete
             anything in its data directory.

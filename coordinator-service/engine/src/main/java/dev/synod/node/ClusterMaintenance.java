@@ -396,8 +396,8 @@ final class ClusterMaintenance {
 
     /** Why this node takes no more decrees until an operator helps, and the remedy; empty if it takes them. */
     Optional<String> whyNotApplying() {
-        return consensus.isDiskFull() && room().isFull()
-                ? Optional.of("its disk is full, and its memory has no room for more changes. Free some disk space")
+        return snapshots.lacksRoom()
+                ? Optional.of("its disk is full, so it cannot keep up with the cluster. Free some disk space")
                 : Optional.empty();
     }
 
@@ -413,7 +413,7 @@ final class ClusterMaintenance {
                 consensus.truncated().next(),
                 snapshots.last(),
                 snapshots.room().bytes(),
-                consensus.isDiskFull(),
+                consensus.isDiskFull() || snapshots.lacksRoom(),
                 consensus.speed().isSlow(),
                 digests.differ(consensus.configuration().voters()),
                 longestTurn,

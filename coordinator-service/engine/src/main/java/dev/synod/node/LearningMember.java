@@ -82,7 +82,7 @@ final class LearningMember {
      */
     long share(long room, long behind, long time, long now) {
         lasted = got < size ? Math.max(time, now - begunAt) : lasted;
-        double rate = (double) Math.max(got, Math.min(size, SnapshotService.PART_BYTES)) / lasted;
+        double rate = (double) Math.max(got, Math.min(size, SnapshotSender.PART_BYTES)) / lasted;
         return (long) (rate * time * room / Math.max(1, size - got + behind + room) / 2);
     }
 }

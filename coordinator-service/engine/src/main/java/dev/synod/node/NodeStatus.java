@@ -70,7 +70,7 @@ public record NodeStatus(
      * @param firstRetained the first slot that is not truncated
      * @param lastSnapshot the last slot in the latest snapshot; {@link Slot#ZERO} if there is none
      * @param ledgerBytes about how many bytes the decrees in memory take
-     * @param diskFull whether the disk is full. The node then does not vote until space is free
+     * @param diskFull whether the disk is full. The node then cannot vote, or cannot catch up, until space is free
      * @param slow whether the disk is so slow that another node should preside
      * @param stateDiffers whether this node's state is not that of the majority; on a president also whether the voters
      *     differ, and no majority agrees

@@ -4,38 +4,23 @@ import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Takes snapshots, sends them to peers that are too far behind, and fetches one if this node is too far behind.
+ * Takes snapshots, offers them to peers that are too far behind, and fetches one if this node is too far behind.
  *
  * <p>A background thread writes out the state. At the end of a turn the journal is then compacted to the snapshot.
  * Spec: {@code MultiPaxos.tla}, actions Truncate and Install.
  */
 final class SnapshotService {
 
-    /** Bytes in one part of a snapshot. The limit keeps loops responsive. */
-    static final int PART_BYTES = 128 * 1024;
-
-    /** For one peer, which usually asks for one at a time. Each part is a copy. */
-    private static final int PARTS_IN_A_TURN = 4;
-
     /** Heartbeat intervals without a part, after which the node asks for it again. */
     private static final int HEARTBEATS_TO_REPEAT = 10;
 
     /** Heartbeat intervals without a part, after which the node cancels the download. A slow link needs seconds. */
     private static final int HEARTBEATS_TO_GIVE_UP = 100;
-
-    /** Heartbeat intervals until a node that asks for truncated decrees again gets the first part again. */
-    private static final int HEARTBEATS_FOR_FIRST_PART = 40;
-
-    /** Heartbeat intervals for which a snapshot stays in memory after the last request for a part. */
-    private static final int HEARTBEATS_TO_KEEP = 200;
 
     /** Heartbeat intervals until a voter with a wrong state is sent the right one again. */
     private static final int HEARTBEATS_TO_REPAIR = 100;
@@ -49,10 +34,11 @@ final class SnapshotService {
     /** A stored snapshot that waits for the end of the turn. */
     private record Kept(Slot through, Optional<SnapshotContents> toInstall, boolean isMarked) {}
 
+    /** A peer's whole snapshot, and whether the disk had room for it. */
+    private record Received(SnapshotContents contents, boolean isStored) {}
+
     /** A snapshot that a peer has begun to send while this node could not take it. */
     private record Offer(NodeId from, Slot through) {}
-
-    private record Shipping(Snapshot snapshot, long askedAt, Map<NodeId, Long> to) {}
 
     /** While a learner receives a snapshot, the next one waits until there are so many times the usual slots. */
     private static final int SLOTS_FOR_A_LEARNER = 8;
@@ -65,20 +51,25 @@ final class SnapshotService {
     private final BackgroundWork background;
     private final StateEncoder encoder;
     private final LedgerRoom room;
+    private final SnapshotSender sender;
     private final long heartbeat;
-    private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
     private Slot last = Slot.ZERO;
     private boolean busy;
     private Optional<Long> failedAt = Optional.empty();
     private Optional<Kept> kept = Optional.empty();
     private Optional<SnapshotDownload> arrival = Optional.empty();
-    private Optional<Shipping> shipping = Optional.empty();
-    private Optional<LearningMember> learner = Optional.empty();
+    private boolean isOwnUnstored;
     private boolean loading;
     private Optional<StateDigest> difference = Optional.empty();
     private boolean isMarked;
     private Optional<Offer> offer = Optional.empty();
     private Optional<Long> repairedAt = Optional.empty();
+
+    /** When the disk last had no room for a peer's snapshot; empty if this node does not wait for room. */
+    private Optional<Long> noRoomAt = Optional.empty();
+
+    /** A peer's snapshot that waits for room. */
+    private Optional<Snapshot> unstored = Optional.empty();
 
     /** @param digested gets the digests of this node's state, on the loop */
     SnapshotService(
@@ -98,6 +89,7 @@ final class SnapshotService {
         encoder = new StateEncoder(background, state, delivery::pause, delivery::resume);
         room = new LedgerRoom(consensus, settings.limits().ledger().bytes());
         heartbeat = settings.heartbeat().toNanos();
+        sender = new SnapshotSender(ports.transport(), consensus, room, heartbeat);
     }
 
     /** Returns the snapshot with which the journal begins; empty if there is none. */
@@ -138,16 +130,8 @@ final class SnapshotService {
             offer = Optional.empty();
         }
         arrival.ifPresent(coming -> pursue(coming, now));
-        if (shipping.filter(sent -> now - sent.askedAt() > HEARTBEATS_TO_KEEP * heartbeat).isPresent()) {
-            shipping = Optional.empty();
-        }
-        shipping.ifPresent(sent -> sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat));
-        learner.ifPresent(member -> member.knows(known.apply(member.node()), now));
-        learner = learner.filter(member -> !member.last().isBelow(consensus.truncated())
-                && !room.isTight()
-                && member.silentFor(now) <= HEARTBEATS_TO_KEEP * heartbeat
-                && !(member.isInstalled() && room.isNear(member.last())));
-        room.heartbeatDue(learner, heartbeat, now);
+        unstored.filter(snapshot -> !waitsForRoom(now)).ifPresent(this::store);
+        sender.heartbeatDue(now, known);
     }
 
     private boolean mayTake(long now) {
@@ -160,7 +144,7 @@ final class SnapshotService {
     private boolean isDue(long slots) {
         long since = consensus.delivery().last().number() - last.number();
         // A learner would have to begin again with the next snapshot.
-        boolean isTeaching = shipping.isPresent() || learner.isPresent();
+        boolean isTeaching = sender.neededAfter().isPresent();
         return (since >= slots || room.needsSnapshot(last))
                 && (!isTeaching || room.isTight() || since >= SLOTS_FOR_A_LEARNER * slots);
     }
@@ -188,12 +172,13 @@ final class SnapshotService {
     private void take(long now) {
         busy = true;
         // Two large snapshots in memory could be too many. The learner asks for the new one.
-        shipping = shipping.filter(sent -> sent.snapshot().bytes().length < settings.limits().ledger().bytes() / 2);
+        sender.forgetFrom(settings.limits().ledger().bytes() / 2);
         failedAt = Optional.of(now); // cleared after success
         var mark = difference;
         Consumer<Optional<Slot>> stored = through -> {
             kept = through.map(slot -> new Kept(slot, Optional.empty(), mark.isPresent()));
             busy = kept.isPresent();
+            isOwnUnstored = kept.isEmpty();
         };
         if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
             background.run(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
@@ -232,12 +217,14 @@ final class SnapshotService {
      * @return the snapshot of a peer that replaces this node's state; empty if there is none
      */
     Optional<SnapshotContents> endTurn() {
-        partsInTurn.clear();
-        if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isPaused()) {
+        sender.endTurn();
+        if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isPaused()
+                || waitsForRoom(ports.clock().nanos())) {
             return Optional.empty();
         }
         var stored = kept.get();
         kept = Optional.empty();
+        noRoomAt = Optional.empty();
         busy = false;
         if (stored.toInstall().isEmpty()) {
             if (consensus.compactTo(stored.through(), truncatable(stored.through()))) {
@@ -248,11 +235,31 @@ final class SnapshotService {
             return Optional.empty();
         }
         if (!consensus.install(stored.toInstall().get().foundation())) {
+            if (stored.through().isAbove(consensus.chosenThrough()) && !consensus.isPresiding()) {
+                waitForRoom(); // for the journal's next segment
+                kept = Optional.of(stored);
+                return Optional.empty();
+            }
             return difference.isPresent() ? repaired(stored.toInstall().get()) : Optional.empty();
         }
         last = stored.through();
         isMarked = false;
         return stored.toInstall();
+    }
+
+    /** Whether this node needs a snapshot to go on, a peer's or its own, and its disk has no room for that. */
+    boolean lacksRoom() {
+        boolean waits = consensus.isDiskFull() && kept.flatMap(Kept::toInstall).isPresent();
+        return waits || noRoomAt.isPresent() || ((consensus.isDiskFull() || isOwnUnstored) && room.isFull());
+    }
+
+    private void waitForRoom() {
+        noRoomAt = Optional.of(ports.clock().nanos());
+        busy = true;
+    }
+
+    private boolean waitsForRoom(long now) {
+        return noRoomAt.filter(at -> now - at < HEARTBEATS_WITHOUT_ROOM * heartbeat).isPresent();
     }
 
     // ---- replacing a wrong state
@@ -263,7 +270,7 @@ final class SnapshotService {
      */
     void setDifference(Optional<StateDigest> shown) {
         difference = shown;
-        shipping = shipping.filter(sent -> shown.isEmpty());
+        shown.ifPresent(wrong -> sender.forgetFrom(0));
     }
 
     /** Whether the snapshot in use must be stored again with a mark, so that the node knows it after a restart. */
@@ -274,7 +281,7 @@ final class SnapshotService {
     /** Sends the right state to a voter whose state is wrong, from time to time until it has one. */
     void repair(NodeId voter, long now) {
         boolean isDue = repairedAt.filter(at -> now - at < HEARTBEATS_TO_REPAIR * heartbeat).isEmpty();
-        if (isDue && shipping.isEmpty() && !busy && !loading) {
+        if (isDue && !sender.hasSnapshot() && !busy && !loading) {
             repairedAt = Optional.of(now);
             shipNew(voter); // so that the voter still has all decrees after it
         }
@@ -313,10 +320,8 @@ final class SnapshotService {
      */
     private Slot truncatable(Slot through) {
         long kept = through.number() - settings.limits().ledger().kept();
-        long firstNeeded = shipping.map(sent -> sent.snapshot().through().number()).orElse(Long.MAX_VALUE);
-        long learned = learner.map(member -> member.last().number()).orElse(Long.MAX_VALUE);
         long wanted = room.isLarge() ? through.number() : kept;
-        long most = Math.min(firstNeeded, learned);
+        long most = sender.neededAfter().map(Slot::number).orElse(Long.MAX_VALUE);
         return new Slot(Math.max(0, room.isTight() ? through.number() : Math.min(wanted, most)));
     }
 
@@ -327,16 +332,12 @@ final class SnapshotService {
         if (difference.isPresent()) {
             return; // this node gets another state itself, and the peer asks again
         }
-        if (shipping.filter(sent -> !sent.snapshot().through().isBelow(consensus.truncated())).isPresent()) {
-            long before = shipping.get().to().getOrDefault(peer, now - HEARTBEATS_FOR_FIRST_PART * heartbeat);
-            if (now - before >= HEARTBEATS_FOR_FIRST_PART * heartbeat) { // else it is on its way, perhaps slowly
-                ship(peer, 0, now);
-            }
-        } else if (!loading && !busy) { // two snapshots in memory would be too many; the peer asks again
+        // While it is busy, two snapshots in memory would be too many; the peer asks again.
+        if (!sender.offer(peer, now) && !loading && !busy) {
             loading = true;
             background.run(() -> ports.journal().snapshot(), loaded -> {
                 loading = false;
-                loaded.ifPresentOrElse(snapshot -> ship(peer, snapshot, now), () -> shipNew(peer));
+                loaded.ifPresentOrElse(snapshot -> sender.offer(peer, snapshot, now), () -> shipNew(peer));
             });
         }
     }
@@ -347,47 +348,13 @@ final class SnapshotService {
             loading = true;
             encoder.snapshotInOnePause(consensus.metadata(), difference, snapshot -> {
                 loading = false;
-                ship(peer, snapshot, ports.clock().nanos());
+                sender.offer(peer, snapshot, ports.clock().nanos());
             });
         }
     }
 
-    private void ship(NodeId peer, Snapshot snapshot, long now) {
-        shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>()));
-        ship(peer, 0, now);
-    }
-
     void onAskPart(NodeId from, AskPart ask, long now) {
-        if (shipping.filter(sent -> sent.snapshot().through().equals(ask.through())).isPresent()
-                && partsInTurn.merge(from, 1, Integer::sum) <= PARTS_IN_A_TURN) {
-            ship(from, ask.offset(), now);
-        }
-    }
-
-    private void ship(NodeId peer, long offset, long now) {
-        shipping.ifPresent(sent -> {
-            var snapshot = sent.snapshot();
-            byte[] bytes = snapshot.bytes();
-            if (offset < bytes.length) {
-                sent.to().put(peer, now);
-                shipping = Optional.of(new Shipping(snapshot, now, sent.to()));
-                teach(peer, snapshot, offset, now);
-                int end = (int) Math.min(bytes.length, offset + PART_BYTES);
-                byte[] part = Arrays.copyOfRange(bytes, (int) offset, end);
-                ports.transport().send(peer, new Part(snapshot.through(), offset, bytes.length, part));
-            }
-        });
-    }
-
-    private void teach(NodeId peer, Snapshot snapshot, long offset, long now) {
-        if (learner.filter(member -> member.is(peer, snapshot.through())).isPresent()) {
-            learner.get().asked(offset, now);
-            return;
-        }
-        boolean isFree = learner.filter(member -> !member.node().equals(peer)).isEmpty();
-        if (offset == 0 && isFree && consensus.configuration().members().containsKey(peer)) {
-            learner = Optional.of(new LearningMember(peer, snapshot.through(), snapshot.bytes().length, now));
-        }
+        sender.onAskPart(from, ask, now);
     }
 
     // ---- fetching
@@ -426,24 +393,39 @@ final class SnapshotService {
         }
     }
 
+    /** Keeps the snapshot in memory while the disk has no room: another download would not help. */
     private void store(Snapshot snapshot) {
+        unstored = Optional.empty();
         busy = true;
-        background.run(() -> {
-            try {
-                var contents = read(snapshot);
-                int needed = contents.foundation().latest().level();
-                if (needed > settings.level()) {
-                    loop.accept(() -> consensus.levelNeeded(needed));
-                    return Optional.<SnapshotContents>empty();
-                }
-                return ports.journal()
-                        .storeSnapshot(snapshot) ? Optional.of(contents) : Optional.<SnapshotContents>empty();
-            } catch (IllegalArgumentException notWhole) {
-                return Optional.<SnapshotContents>empty(); // ignore it: the node will ask for another
-            }
-        }, contents -> {
-            kept = contents.map(whole -> new Kept(whole.through(), Optional.of(whole), false));
+        background.run(
+                () -> usable(snapshot).map(read -> new Received(read, ports.journal().storeSnapshot(snapshot))),
+                received -> afterStoring(snapshot, received));
+    }
+
+    private void afterStoring(Snapshot snapshot, Optional<Received> received) {
+        if (received.isPresent() && !received.get().isStored() && isNeeded(snapshot.through())) {
+            unstored = Optional.of(snapshot);
+            waitForRoom();
+        } else {
+            noRoomAt = Optional.empty();
+            kept = received.filter(Received::isStored)
+                    .map(whole -> new Kept(snapshot.through(), Optional.of(whole.contents()), false));
             busy = kept.isPresent();
-        });
+        }
+    }
+
+    /** Empty if the snapshot is damaged, or needs a newer release. The node will then ask for another. */
+    private Optional<SnapshotContents> usable(Snapshot snapshot) {
+        try {
+            var contents = read(snapshot);
+            int needed = contents.foundation().latest().level();
+            if (needed > settings.level()) {
+                loop.accept(() -> consensus.levelNeeded(needed));
+                return Optional.empty();
+            }
+            return Optional.of(contents);
+        } catch (IllegalArgumentException notWhole) {
+            return Optional.empty();
+        }
     }
 }

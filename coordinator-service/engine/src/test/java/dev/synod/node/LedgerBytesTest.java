@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Few large commands fill the memory as well as many small ones do. */
 class LedgerBytesTest {
@@ -113,11 +115,13 @@ class LedgerBytesTest {
     }
 
     /** It could not apply them, so their clients would wait in vain, and not know whether they took effect. */
-    @Test
-    void makeANodeWithAFullDiskRefuseRequestsAtOnce() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void makeANodeWithAFullDiskRefuseRequestsAtOnce(boolean hasRoomForVotes) {
         var session = table.openSession();
         var follower = table.others(table.president()).getFirst();
-        table.fillDisk(follower.status().self(), true);
+        table.fillDisk(follower.status().self(), !hasRoomForVotes);
+        table.journal(follower.status().self()).refuseSnapshots();
         for (int round = 0; round < 30; round++) {
             publish(session, 20).forEach(answer -> assertThat(table.wait(answer)).isInstanceOf(Answer.Done.class));
             table.advance(Duration.ofMillis(100));
@@ -130,6 +134,7 @@ class LedgerBytesTest {
         assertThat(table.wait(follower.readLocally(state -> true))).as("for doctor").isInstanceOf(Answer.Done.class);
 
         table.fillDisk(follower.status().self(), false);
+        table.journal(follower.status().self()).takeSnapshots();
         table.advance(Duration.ofSeconds(10));
         assertThat(table.wait(follower.submit(harmless, WITHIN))).isInstanceOf(Answer.Done.class);
     }

@@ -21,6 +21,7 @@ public final class ReplayableJournal implements Journal {
     private final List<Persist> written = new ArrayList<>();
     private int unsynced;
     private boolean isFull;
+    private boolean compacts = true;
     private Optional<Executor> thread = Optional.empty();
     private boolean takesSnapshots = true;
     private UnaryOperator<Snapshot> distortion = UnaryOperator.identity();
@@ -63,6 +64,16 @@ public final class ReplayableJournal implements Journal {
     /** The disk has room for records, and none for a snapshot. */
     void refuseSnapshots() {
         takesSnapshots = false;
+    }
+
+    /** The disk has room for snapshots again. */
+    void takeSnapshots() {
+        takesSnapshots = true;
+    }
+
+    /** Whether the disk has room for the segment that begins after a snapshot. */
+    void setCompacting(boolean hasRoom) {
+        compacts = hasRoom;
     }
 
     /** From now on it has this thread for syncs. */
@@ -121,6 +132,9 @@ public final class ReplayableJournal implements Journal {
 
     @Override
     public synchronized boolean compactTo(Slot through, List<Persist> memory) {
+        if (!compacts) {
+            return false;
+        }
         inUse = kept.filter(snapshot -> snapshot.through().equals(through));
         if (inUse.isEmpty()) {
             throw new IllegalStateException("no snapshot through " + through + " was kept");

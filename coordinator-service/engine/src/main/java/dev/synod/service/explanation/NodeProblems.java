@@ -115,7 +115,7 @@ public final class NodeProblems {
             add(
                     "disk-full",
                     Severity.error,
-                    "has no room for its journal, and does not vote.",
+                    "has no room on its disk, so it cannot vote or cannot catch up.",
                     "Free space on the volume, or enlarge it. The node then goes on by itself. Do not delete anything"
                             + " in its data directory.");
         }

@@ -66,7 +66,7 @@ public final class StatusMetrics implements MeterBinder {
                         .size())
                 .register(registry);
         gauge("synod.voting", "1 while this node votes", s -> s.membership().voting() ? 1 : 0).register(registry);
-        gauge("synod.disk.full", "1 while the disk has no room for the journal", s -> s.storage().diskFull() ? 1 : 0)
+        gauge("synod.disk.full", "1 while the node needs room on its disk", s -> s.storage().diskFull() ? 1 : 0)
                 .register(registry);
         gauge("synod.disk.slow", "1 while the disk is too slow to preside", s -> s.storage().slow() ? 1 : 0)
                 .register(registry);

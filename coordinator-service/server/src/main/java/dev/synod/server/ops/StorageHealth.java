@@ -50,9 +50,9 @@ public final class StorageHealth implements HealthIndicator, ProblemService.Sour
                     .withDetail("reason", "disk-full")
                     .withDetail(
                             "sentence",
-                            "The disk has no room for the journal, so this node does not vote. Nothing is lost. "
-                                    + "Free space"
-                                    + " on the disk of synod.node.data-dir; the node then votes again by itself.");
+                            "The disk has no room, so this node does not vote, or cannot catch up. Nothing is lost."
+                                    + " Free space on the disk of synod.node.data-dir; the node then goes on by"
+                                    + " itself.");
         }
         return Health.up();
     }

@@ -1,0 +1,144 @@
+package dev.synod.node;
+
+import dev.synod.node.PeerMessage.AskPart;
+import dev.synod.node.PeerMessage.Part;
+import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Sends a snapshot to peers, part by part as they ask, and knows which decrees they will need after it. */
+final class SnapshotSender {
+
+    /** Bytes in one part of a snapshot. The limit keeps loops responsive. */
+    static final int PART_BYTES = 128 * 1024;
+
+    /** For one peer, which usually asks for one at a time. Each part is a copy. */
+    private static final int PARTS_IN_A_TURN = 4;
+
+    /** Heartbeat intervals until a node that asks for truncated decrees again gets the first part again. */
+    private static final int HEARTBEATS_FOR_FIRST_PART = 40;
+
+    /** Heartbeat intervals for which a snapshot stays in memory after the last request for a part. */
+    private static final int HEARTBEATS_TO_KEEP = 200;
+
+    private record Shipping(Snapshot snapshot, long askedAt, Map<NodeId, Long> to) {}
+
+    private final Transport transport;
+    private final ConsensusDriver consensus;
+    private final LedgerRoom room;
+    private final long heartbeat;
+    private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
+    private Optional<Shipping> shipping = Optional.empty();
+    private Optional<LearningMember> learner = Optional.empty();
+
+    /**
+     * Members that stopped while they learned, for example with a full disk. They may go on asking for decrees. But
+     * clients wait for them again only when they ask for a part.
+     */
+    private final Set<NodeId> stalled = new HashSet<>();
+
+    /** @param heartbeat the interval, in nanoseconds */
+    SnapshotSender(Transport transport, ConsensusDriver consensus, LedgerRoom room, long heartbeat) {
+        this.transport = transport;
+        this.consensus = consensus;
+        this.room = room;
+        this.heartbeat = heartbeat;
+    }
+
+    /** @param known the last slot that a peer says it knows */
+    void heartbeatDue(long now, Function<NodeId, Slot> known) {
+        shipping = shipping.filter(sent -> now - sent.askedAt() <= HEARTBEATS_TO_KEEP * heartbeat);
+        shipping.ifPresent(sent -> sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat));
+        learner.ifPresent(member -> member.knows(known.apply(member.node()), now));
+        learner.filter(member -> member.silentFor(now) > HEARTBEATS_TO_KEEP * heartbeat)
+                .ifPresent(member -> stalled.add(member.node()));
+        learner = learner.filter(member -> !member.last().isBelow(consensus.truncated())
+                && !room.isTight()
+                && !stalled.contains(member.node())
+                && !(member.isInstalled() && room.isNear(member.last())));
+        room.heartbeatDue(learner, heartbeat, now);
+    }
+
+    void endTurn() {
+        partsInTurn.clear();
+    }
+
+    /** Whether a snapshot is in memory for peers. */
+    boolean hasSnapshot() {
+        return shipping.isPresent();
+    }
+
+    /** Forgets the snapshot if it has at least so many bytes. */
+    void forgetFrom(long bytes) {
+        shipping = shipping.filter(sent -> sent.snapshot().bytes().length < bytes);
+    }
+
+    /** Returns the slot after which a peer that learns still needs the decrees; empty if none does. */
+    Optional<Slot> neededAfter() {
+        var sent = shipping.filter(it -> it.to().isEmpty() || !stalled.containsAll(it.to().keySet()))
+                .map(it -> it.snapshot().through());
+        var learned = learner.map(LearningMember::last);
+        return sent.filter(slot -> learned.filter(slot::isAbove).isEmpty()).or(() -> learned);
+    }
+
+    /** Sends the first part of the snapshot in memory. Returns false if there is none that is new enough. */
+    boolean offer(NodeId peer, long now) {
+        var usable = shipping.filter(sent -> !sent.snapshot().through().isBelow(consensus.truncated()));
+        usable.ifPresent(sent -> {
+            long before = sent.to().getOrDefault(peer, now - HEARTBEATS_FOR_FIRST_PART * heartbeat);
+            if (now - before >= HEARTBEATS_FOR_FIRST_PART * heartbeat) { // else it is on its way, perhaps slowly
+                send(peer, 0, now);
+            }
+        });
+        return usable.isPresent();
+    }
+
+    /** Sends the first part of this snapshot, which replaces the one in memory. */
+    void offer(NodeId peer, Snapshot snapshot, long now) {
+        shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>()));
+        send(peer, 0, now);
+    }
+
+    void onAskPart(NodeId from, AskPart ask, long now) {
+        var asked = shipping.map(Shipping::snapshot).filter(snapshot -> snapshot.through().equals(ask.through()));
+        if (asked.isPresent() && partsInTurn.merge(from, 1, Integer::sum) <= PARTS_IN_A_TURN) {
+            if (stalled.remove(from)) {
+                teach(from, asked.get(), 0, now);
+            }
+            send(from, ask.offset(), now);
+        }
+    }
+
+    private void send(NodeId peer, long offset, long now) {
+        shipping.ifPresent(sent -> {
+            var snapshot = sent.snapshot();
+            byte[] bytes = snapshot.bytes();
+            if (offset < bytes.length) {
+                sent.to().put(peer, now);
+                shipping = Optional.of(new Shipping(snapshot, now, sent.to()));
+                teach(peer, snapshot, offset, now);
+                int end = (int) Math.min(bytes.length, offset + PART_BYTES);
+                byte[] part = Arrays.copyOfRange(bytes, (int) offset, end);
+                transport.send(peer, new Part(snapshot.through(), offset, bytes.length, part));
+            }
+        });
+    }
+
+    private void teach(NodeId peer, Snapshot snapshot, long offset, long now) {
+        if (learner.filter(member -> member.is(peer, snapshot.through())).isPresent()) {
+            learner.get().asked(offset, now);
+            return;
+        }
+        boolean isFree = learner.filter(member -> !member.node().equals(peer)).isEmpty();
+        boolean isAwaited = consensus.configuration().members().containsKey(peer) && !stalled.contains(peer);
+        if (offset == 0 && isFree && isAwaited) {
+            learner = Optional.of(new LearningMember(peer, snapshot.through(), snapshot.bytes().length, now));
+        }
+    }
+}
