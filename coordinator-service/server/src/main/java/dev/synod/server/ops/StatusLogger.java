@@ -78,7 +78,8 @@ public final class StatusLogger {
         if (keeping.diskFull() != withoutRoom) {
             withoutRoom = keeping.diskFull();
             if (withoutRoom) {
-                LOG.error("node={} disk full: it does not vote, or cannot catch up, until there is room", status.self());
+                LOG.error(
+                        "node={} disk full: it does not vote, or cannot catch up, until there is room", status.self());
             } else {
                 tell(status, "disk no longer full");
             }

@@ -39,8 +39,19 @@ final class CallerCertificates {
 
     /** @param chain what a handshake has accepted, the caller's own certificate first */
     boolean isStillValid(List<X509Certificate> chain, Instant now) {
-        return now.isBefore(chain.getFirst().getNotAfter().toInstant())
+        return now.isBefore(end(chain))
                 && renewed.map(authorities -> isTrusted(chain, authorities)).orElse(true);
+    }
+
+    /** A client may also send its root's certificate, or an old copy of it. Handshakes ignore that one's time. */
+    private static Instant end(List<X509Certificate> chain) {
+        var authorities = chain.stream()
+                .skip(1)
+                .filter(each -> !each.getSubjectX500Principal().equals(each.getIssuerX500Principal()));
+        return Stream.concat(Stream.of(chain.getFirst()), authorities)
+                .map(each -> each.getNotAfter().toInstant())
+                .min(Instant::compareTo)
+                .orElseThrow();
     }
 
     private static boolean isTrusted(List<X509Certificate> chain, X509TrustManager authorities) {

@@ -18,4 +18,15 @@ class CallerCertificatesTest {
         assertThat(certificates.isStillValid(chain, end.minusSeconds(1))).isTrue();
         assertThat(certificates.isStillValid(chain, end)).isFalse();
     }
+
+    @Test
+    void alsoWhenAnIntermediateAuthorityExpires() {
+        var end = Instant.parse("2030-01-01T00:00:00Z");
+        var authority = new Authority("callers");
+        var chain = List.of(
+                authority.until(end.plusSeconds(60), "shop.example").getCertificate(),
+                authority.until(end, "intermediate").getCertificate());
+
+        assertThat(new CallerCertificates().isStillValid(chain, end)).isFalse();
+    }
 }

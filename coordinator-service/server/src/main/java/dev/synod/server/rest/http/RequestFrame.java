@@ -88,16 +88,20 @@ final class RequestFrame {
         return isOne ? request(body) : Optional.empty();
     }
 
+    /** Whether the request needs a place for large ones, and its client sends the body without waiting. */
+    boolean isLarge() {
+        boolean isLong = length != null && length > WatchedProtocol.SOCKET_BUFFER && length <= BodyLimit.BYTES;
+        return isWhole && !isExpecting && !buffer.hasRemaining() && (isLong || (isChunked && length == null));
+    }
+
     /**
-     * Returns how many bytes of the body have not been read yet. It is 0 unless the request is as ordinary as {@link
-     * #request} demands, and its body within the {@link BodyLimit}.
+     * Returns how many bytes of a large body have not been read yet. Empty unless the request is as ordinary as {@link
+     * #request} demands.
      */
-    int missingBytes() {
-        if (!isWhole || !isPlain || isExpecting || length == null || length > BodyLimit.BYTES) {
-            return 0;
-        }
-        int missing = length - (buffer.position() - at);
-        return missing > 0 && request(0).isPresent() ? missing : 0;
+    Optional<Integer> missingBytes() {
+        return Optional.ofNullable(length)
+                .filter(told -> isLarge() && isPlain && request(0).isPresent())
+                .map(told -> told - (buffer.position() - at));
     }
 
     private Optional<DirectRequest> request(int body) {

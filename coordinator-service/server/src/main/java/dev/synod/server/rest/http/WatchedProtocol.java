@@ -25,7 +25,7 @@ public final class WatchedProtocol extends Http11NioProtocol {
     static final int NOTE = 17;
 
     /** Each idle connection keeps two buffers of this size; {@link HeapLimits} depends on it. Most requests fit. */
-    private static final int SOCKET_BUFFER = 2 << 10;
+    static final int SOCKET_BUFFER = 2 << 10;
 
     private final IncompleteRequests incomplete;
     private int mostConnections = Integer.MAX_VALUE;
