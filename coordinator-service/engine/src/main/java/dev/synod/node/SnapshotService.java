@@ -249,7 +249,8 @@ final class SnapshotService {
 
     /** Whether this node needs a snapshot to go on, a peer's or its own, and its disk has no room for that. */
     boolean lacksRoom() {
-        boolean waits = consensus.isDiskFull() && kept.flatMap(Kept::toInstall).isPresent();
+        boolean waits = consensus.isDiskFull()
+                && kept.filter(stored -> stored.toInstall().isPresent() && isNeeded(stored.through())).isPresent();
         return waits || noRoomAt.isPresent() || ((consensus.isDiskFull() || isOwnUnstored) && room.isFull());
     }
 
