@@ -73,23 +73,6 @@ class ManyLargeRequestsTest {
         }
     }
 
-    /** Only Tomcat could tell where these end, so all that follows is dropped. */
-    @ParameterizedTest
-    @ValueSource(strings = {"Transfer-Encoding: chunked", "Connection: close\r\nContent-Length: 500000"})
-    void refusesUnusualOnesWithoutAThreadAndEndsTheConnection(String fields) throws IOException {
-        try (var client = PlainConnection.to(http.port());
-                var places = TakenPlaces.ofLargeRequests(server)) {
-            long before = places.refusedAtOnce();
-
-            client.send("POST /v1/topics/large/events HTTP/1.1\r\nHost: localhost\r\n" + fields + "\r\n\r\nfffff\r\n"
-                    + "x".repeat(600_000) + CHECK);
-
-            assertThat(client.answer()).contains(" 503 ", "overloaded", "Connection: close");
-            assertThat(client.socket.getInputStream().read()).isEqualTo(-1);
-            assertThat(places.refusedAtOnce()).isEqualTo(before + 1);
-        }
-    }
-
     @Test
     void servesASmallBodyBehindALongHeader() throws IOException {
         try (var client = PlainConnection.to(http.port());

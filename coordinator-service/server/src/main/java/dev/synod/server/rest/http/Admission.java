@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,7 +42,6 @@ public final class Admission {
     private final HeapLimits limits;
     private final AIMDLimit ordinary;
     private final byte[] refusal;
-    private final byte[] lastRefusal;
 
     public Admission(HeapLimits limits, JsonMapper mapper) {
         this.limits = limits;
@@ -55,17 +53,11 @@ public final class Admission {
                 .maxLimit(most)
                 .build();
         var json = mapper.writeValueAsString(FULL);
-        refusal = refusal("", json);
-        lastRefusal = refusal("Connection: close\r\n", json);
-    }
-
-    private static byte[] refusal(String fields, String json) {
-        return "HTTP/1.1 %d \r\nContent-Type: %s\r\nRetry-After: %s\r\n%sContent-Length: %d\r\n\r\n%s"
+        refusal = "HTTP/1.1 %d \r\nContent-Type: %s\r\nRetry-After: %s\r\nContent-Length: %d\r\n\r\n%s"
                 .formatted(
                         FULL.status(),
                         ProblemResponses.CONTENT_TYPE,
                         ProblemResponses.retryAfter(),
-                        fields,
                         json.length(),
                         json)
                 .getBytes(StandardCharsets.US_ASCII);
@@ -153,28 +145,10 @@ public final class Admission {
 
     /** Refuses the request in the socket's buffer. Returns false if the client has gone, or reads no answers. */
     boolean refuse(SocketWrapperBase<?> socket) {
-        return refuse(socket, refusal);
-    }
-
-    /** As {@link #refuse}, and tells the client that no more answers will come. */
-    boolean refuseAndEnd(NioSocketWrapper socket) {
-        try {
-            var channel = socket.getSocket().getIOChannel();
-            if (channel == null || !refuse(socket, lastRefusal)) {
-                return false;
-            }
-            channel.shutdownOutput();
-            return true;
-        } catch (IOException gone) {
-            return false;
-        }
-    }
-
-    private boolean refuse(SocketWrapperBase<?> socket, byte[] answer) {
         refused.increment();
         socket.getSocketBufferHandler().getReadBuffer().clear();
         try {
-            socket.write(false, answer, 0, answer.length);
+            socket.write(false, refusal, 0, refusal.length);
             return !socket.flush(false);
         } catch (IOException gone) {
             return false;

@@ -174,8 +174,8 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         }
         var request = arrived.flatMap(RequestFrame::request);
         if (request.isEmpty()) {
-            var large = arrived.filter(RequestFrame::isLarge);
-            return large.isEmpty() ? Optional.of(Kind.UNKNOWN) : admitLarge(socket, large.get());
+            int missing = arrived.map(RequestFrame::missingBytes).orElse(0);
+            return missing == 0 ? Optional.of(Kind.UNKNOWN) : admitLarge(socket, missing);
         }
         if (lacksPlace(request.get(), coming.whole())) {
             queueOrRefuse(socket, request.get(), hasReturned);
@@ -192,14 +192,13 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
      * Refuses a large request if it would find no place. Threads begin in order, so many of them that only refuse
      * would keep probes and keep-alives waiting.
      */
-    private Optional<Kind> admitLarge(NioSocketWrapper socket, RequestFrame frame) {
+    private Optional<Kind> admitLarge(NioSocketWrapper socket, int missingBytes) {
         var rules = admission.orElseThrow();
         if (!rules.refusesLarge(coming.large())) {
             return Optional.of(Kind.LARGE);
         }
-        var missing = frame.missingBytes();
-        if (missing.isPresent() ? rules.refuse(socket) : rules.refuseAndEnd(socket)) {
-            refusedBodies.add(socket, missing.orElse(RefusedBodies.ALL));
+        if (rules.refuse(socket)) {
+            refusedBodies.add(socket, missingBytes);
             dropBody(socket);
         } else {
             socket.close();

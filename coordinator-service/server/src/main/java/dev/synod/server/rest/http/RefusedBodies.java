@@ -14,9 +14,6 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  */
 final class RefusedBodies {
 
-    /** So many bytes are all that the client still sends. */
-    static final int ALL = Integer.MAX_VALUE;
-
     /** Nobody reads what this buffer gets, so all threads can share its memory. */
     private final ByteBuffer sink = ByteBuffer.allocateDirect(64 << 10);
 
@@ -77,21 +74,18 @@ final class RefusedBodies {
         return false;
     }
 
-    /** Reads a body's worth at most. Returns how many of these bytes are still missing; -1 if the client has gone. */
+    /** Returns how many of these bytes have not arrived yet; -1 if the client has gone. */
     private int read(NioSocketWrapper socket, int bytes) {
         int missing = bytes;
         try {
-            while (missing > 0 && bytes - missing < BodyLimit.BYTES) {
+            while (missing > 0) {
                 int read = socket.getSocket().read(sink.slice(0, Math.min(missing, sink.capacity())));
-                if (read < 0) {
-                    return -1;
-                }
-                if (read == 0) {
-                    break;
+                if (read <= 0) {
+                    return read == 0 ? missing : -1;
                 }
                 missing -= read;
             }
-            return bytes == ALL ? ALL : missing;
+            return 0;
         } catch (IOException gone) {
             return -1;
         }

@@ -88,20 +88,16 @@ final class RequestFrame {
         return isOne ? request(body) : Optional.empty();
     }
 
-    /** Whether the request needs a place for large ones, and its client sends the body without waiting. */
-    boolean isLarge() {
-        boolean isLong = length != null && length > WatchedProtocol.SOCKET_BUFFER && length <= BodyLimit.BYTES;
-        return isWhole && !isExpecting && !buffer.hasRemaining() && (isLong || (isChunked && length == null));
-    }
-
     /**
-     * Returns how many bytes of a large body have not been read yet. Empty unless the request is as ordinary as {@link
-     * #request} demands.
+     * Returns how many bytes of the body have not been read yet. It is 0 unless the request is as ordinary as {@link
+     * #request} demands, and its body needs a place for large ones and is within the {@link BodyLimit}.
      */
-    Optional<Integer> missingBytes() {
-        return Optional.ofNullable(length)
-                .filter(told -> isLarge() && isPlain && request(0).isPresent())
-                .map(told -> told - (buffer.position() - at));
+    int missingBytes() {
+        if (!isWhole || !isPlain || isExpecting || length == null) {
+            return 0;
+        }
+        boolean isLarge = length > WatchedProtocol.SOCKET_BUFFER && length <= BodyLimit.BYTES;
+        return isLarge && request(0).isPresent() ? length - (buffer.position() - at) : 0;
     }
 
     private Optional<DirectRequest> request(int body) {

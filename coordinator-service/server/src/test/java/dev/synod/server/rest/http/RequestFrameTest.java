@@ -78,39 +78,23 @@ class RequestFrameTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                PUT + "Content-Length: 5000\r\nContent-Length: 9000\r\n\r\n",
-                PUT + "Content-Length: 5000\r\nTransfer-Encoding: chunked\r\n\r\n",
-                PUT + "Transfer-Encoding: chunked\r\n\r\n",
-                PUT + "Content-Length: 5000\r\nConnection: close\r\n\r\n",
-                "HEAD /v1/locks HTTP/1.1\r\nContent-Length: 5000\r\n\r\n"
-            })
-    void doesNotGuessTheEndOfAnUnusualLargeRequest(String header) {
-        assertThat(full(header).isLarge()).isTrue();
-        assertThat(full(header).missingBytes()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                PUT + "Content-Length: 5000 \r\n\r\n",
+                PUT + "Content-Length: 5000 \r\n\r\n{",
+                PUT + "Content-Length: 5000\r\nContent-Length: 9000\r\n\r\n{",
+                PUT + "Content-Length: 5000\r\nTransfer-Encoding: chunked\r\n\r\n{",
                 PUT + "Content-Length: 5000\r\nExpect: 100-continue\r\n\r\n",
-                PUT + "Content-Length: 2000000\r\n\r\n",
-                PUT + "Content-Length: 2048\r\n\r\n",
-                PUT + "Content-Length: 5000\r\nLong: "
+                PUT + "Content-Length: 5000\r\nConnection: close\r\n\r\n{",
+                PUT + "Content-Length: 2000000\r\n\r\n{",
+                PUT + "Content-Length: 2\r\n\r\n{}GET /next",
+                PUT + "Content-Length: 5000\r\n",
+                "HEAD /v1/locks HTTP/1.1\r\nContent-Length: 5000\r\n\r\n{"
             })
-    void leavesOtherFullBuffersToTomcat(String header) {
-        assertThat(full(header).isLarge()).isFalse();
+    void onlyTomcatDropsTheRestOfAnUnusualRequest(String text) {
+        assertThat(frame(text).missingBytes()).isZero();
     }
 
     @Test
-    void knowsHowMuchOfALargeBodyIsMissing() {
-        String header = PUT + "Content-Length: 5000\r\n\r\n";
-
-        assertThat(full(header).missingBytes()).contains(5_000 - (1_000 - header.length()));
-    }
-
-    private static RequestFrame full(String beginning) {
-        return frame(beginning + "x".repeat(1_000 - beginning.length()));
+    void knowsHowMuchOfABodyIsMissing() {
+        assertThat(frame(PUT + "Content-Length: 5000\r\n\r\n{").missingBytes()).isEqualTo(4_999);
     }
 
     @Test
