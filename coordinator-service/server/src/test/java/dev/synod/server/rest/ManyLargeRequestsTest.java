@@ -117,6 +117,7 @@ class ManyLargeRequestsTest {
             loop.advance(Duration.ofSeconds(1));
             loop.awaitARound();
 
+            assertThat(loop.pausesOfNewest()).as("times that the loop passed it on").isZero();
             assertThat(late.getNumberOfDependents()).as("the loop, and no thread").isEqualTo(1);
             late.complete(new Answer.NoQuorum<>());
             assertThat(client.answer()).contains("no-quorum");

@@ -20,6 +20,7 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
     private final TransportEventLoop real = new TransportEventLoop(new NettyEventLoop());
     private final List<Timer> held = new ArrayList<>();
     private final AtomicInteger registered = new AtomicInteger();
+    private volatile AtomicInteger pausesOfNewest = new AtomicInteger();
     private boolean isStopped;
 
     /** The time while it is stopped; otherwise its distance from the system's. */
@@ -59,6 +60,11 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
         return registered.get();
     }
 
+    /** How often the loop has stopped reading the socket that was added last: it does when it passes that on. */
+    int pausesOfNewest() {
+        return pausesOfNewest.get();
+    }
+
     @Override
     public synchronized long nanos() {
         return isStopped ? time : System.nanoTime() + time;
@@ -92,8 +98,16 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
 
     @Override
     public Optional<Registration> register(SelectableChannel socket, Reader reader) {
+        var pauses = new AtomicInteger();
+        pausesOfNewest = pauses;
         registered.incrementAndGet();
-        return real.register(socket, reader);
+        return real.register(socket, reader).map(added -> {
+            Runnable pause = () -> {
+                pauses.incrementAndGet();
+                added.pause().run();
+            };
+            return new Registration(added.listen(), pause, added.cancel());
+        });
     }
 
     @Override
