@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Prints the slowest test classes of a build. Fails the build if a class of the default build takes more than 60 s, is
- * not tagged {@code long}, and has no {@link Slow}.
+ * Prints the slowest test classes of a build. Fails the build if a class of the default build takes more than 60 s and
+ * more than a twentieth of all tests' CPU time, is not tagged {@code long}, and has no {@link Slow}.
  */
 public final class BuildReport {
 
@@ -19,6 +19,9 @@ public final class BuildReport {
 
     /** Applies to the smaller of wall-clock and CPU time. A busy machine increases only the first, a slow one both. */
     private static final long LIMIT_MILLIS = 60_000;
+
+    /** On a slow machine, all classes take longer. There the limit is the CPU time of all, divided by this. */
+    private static final long SHARES = 20;
 
     private BuildReport() {}
 
@@ -44,20 +47,30 @@ public final class BuildReport {
                     + " classes run only with: mvn verify -Plong");
         }
         int failed = all.stream().mapToInt(ClassTimes::failed).sum();
+        System.out.println("All classes took " + cpuMillis(all) / 1000 + " s of CPU time");
         System.out.println("\n" + (all.stream().mapToInt(ClassTimes::tests).sum() - failed) + " passed, " + failed
                 + " failed");
         if (byDefault && !tooSlow(all).isEmpty()) {
-            tooSlow(all).forEach(one -> System.out.println(one.name()
-                    + " takes more than 60 s. Tag it \"long\", or give the reason with @Slow."));
+            tooSlow(all).forEach(one -> System.out.println(one.name() + " takes more than "
+                    + limitMillis(all) / 1000 + " s. Tag it \"long\", or give the reason with @Slow."));
             System.exit(1);
         }
     }
 
     static List<ClassTimes> tooSlow(List<ClassTimes> all) {
+        long limit = limitMillis(all);
         return all.stream()
-                .filter(one -> Math.min(one.wallMillis(), one.cpuMillis()) > LIMIT_MILLIS)
+                .filter(one -> Math.min(one.wallMillis(), one.cpuMillis()) > limit)
                 .filter(one -> one.reason().isEmpty())
                 .toList();
+    }
+
+    private static long limitMillis(List<ClassTimes> all) {
+        return Math.max(LIMIT_MILLIS, cpuMillis(all) / SHARES);
+    }
+
+    private static long cpuMillis(List<ClassTimes> all) {
+        return all.stream().mapToLong(ClassTimes::cpuMillis).sum();
     }
 
     private static List<ClassTimes> times(Path project, long since) throws IOException {

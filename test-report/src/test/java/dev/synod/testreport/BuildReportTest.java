@@ -6,9 +6,13 @@ import dev.synod.testreport.BuildReport.LongTests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BuildReportTest {
 
@@ -20,6 +24,17 @@ class BuildReportTest {
         var allowed = new ClassTimes("Allowed", 1, 0, 61_000, 61_000, "only it holds the promise");
 
         assertThat(BuildReport.tooSlow(List.of(quick, waits, slow, allowed))).containsExactly(slow);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aSlowerMachineFindsTheSameClassTooSlow(int slowdown) {
+        var slow = new ClassTimes("Slow", 1, 0, 70_000L * slowdown, 70_000L * slowdown, "");
+        var usual = new ClassTimes("Usual", 1, 0, 30_000L * slowdown, 30_000L * slowdown, "");
+        var all = new ArrayList<>(Collections.nCopies(35, usual));
+        all.add(slow);
+
+        assertThat(BuildReport.tooSlow(all)).containsExactly(slow);
     }
 
     @Test
