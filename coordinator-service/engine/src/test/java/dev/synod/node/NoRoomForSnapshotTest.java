@@ -90,7 +90,7 @@ class NoRoomForSnapshotTest {
     }
 
     private Node node() {
-        return table.all().stream().filter(node -> node.status().self().equals(late)).findAny().orElseThrow();
+        return table.node(late.number());
     }
 
     /** Publishes 20 kB ten times a second. Returns how many of these events were confirmed within that tenth. */

@@ -110,10 +110,7 @@ final class Endpoint {
      * request's token.
      */
     SynodException.UnknownOutcome foreign(HttpAnswer answer) {
-        boolean mayNeedTls = answer.status() == 400 && address.getScheme().equalsIgnoreCase("http");
-        return new SynodException.UnknownOutcome(address + " answered with status " + answer.status()
-                + ", but not as Synod does: look for a proxy that answers itself or removes the header Synod-Position"
-                + (mayNeedTls ? ". If this port has TLS, use https://" : ""));
+        return new SynodException.UnknownOutcome(HttpConnection.notSynods(address, answer.status()));
     }
 
     /** What to add to a failure to connect. Nothing was sent, so its message cannot quote a token. */

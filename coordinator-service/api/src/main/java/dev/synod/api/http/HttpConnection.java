@@ -106,6 +106,13 @@ public final class HttpConnection implements Closeable {
         }
     }
 
+    /** Returns the message for an answer with this status that is not Synod's. It names the usual causes. */
+    public static String notSynods(URI url, int status) {
+        boolean mayNeedTls = status == 400 && "http".equalsIgnoreCase(url.getScheme());
+        return url + " answered " + status + ", but not as Synod does: look for a proxy that answers itself or removes"
+                + " the header Synod-Position" + (mayNeedTls ? ". If this port has TLS, use https://" : "");
+    }
+
     /** The failure to connect: the request was not sent. */
     public static final class NotConnectedException extends IOException {
 

@@ -143,10 +143,7 @@ public final class InstanceClient {
                 ? answer.headers().containsKey("synod-position")
                 : reply(answer).problem().isPresent();
         if (!isSynods && request.path().startsWith("/v1/")) {
-            boolean mayNeedTls = answer.status() == 400 && !url.toString().startsWith("https:");
-            throw new IOException(url + " answered " + answer.status() + ", but not as Synod does: look for a proxy"
-                    + " that answers itself or removes the header Synod-Position"
-                    + (mayNeedTls ? ". If this port has TLS, use https://" : ""));
+            throw new IOException(HttpConnection.notSynods(url, answer.status()));
         }
         return answer;
     }
