@@ -17,6 +17,9 @@ import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerSslBundle;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
@@ -58,9 +61,11 @@ class ApiSecurity {
     }
 
     @Bean
-    CallerCertificates callerCertificates(Environment environment, SslBundles bundles) {
-        var certificates = new CallerCertificates();
-        Optional.ofNullable(environment.getProperty("server.ssl.bundle"))
+    CallerCertificates callerCertificates(ServerProperties server, SslBundles bundles) {
+        var ssl = Optional.ofNullable(server.getSsl()).filter(it -> it.isEnabled() && it.getClientAuth() != null);
+        var certificates =
+                new CallerCertificates(ssl.map(it -> TrustedAuthorities.of(WebServerSslBundle.get(it, bundles))));
+        ssl.map(Ssl::getBundle)
                 .filter(bundles.getBundleNames()::contains)
                 .ifPresent(name -> bundles.addBundleUpdateHandler(name, certificates::renew));
         return certificates;

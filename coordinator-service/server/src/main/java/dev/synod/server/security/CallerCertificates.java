@@ -5,7 +5,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.security.core.AuthenticationException;
@@ -16,8 +15,15 @@ import org.springframework.security.core.AuthenticationException;
  */
 final class CallerCertificates {
 
-    /** Empty while the authorities are still those of all handshakes. */
-    private volatile Optional<X509TrustManager> renewed = Optional.empty();
+    private volatile Optional<X509TrustManager> authorities;
+
+    /** Whether a handshake may have trusted other authorities. */
+    private volatile boolean isRenewed;
+
+    /** @param authorities those that handshakes trust; empty if the server asks for no certificates */
+    CallerCertificates(Optional<X509TrustManager> authorities) {
+        this.authorities = authorities;
+    }
 
     /** A certificate has expired, or its authority is no longer trusted. */
     static final class NoLongerValidException extends AuthenticationException {
@@ -31,27 +37,20 @@ final class CallerCertificates {
 
     /** From now on, only the authorities of this bundle are trusted. */
     void renew(SslBundle bundle) {
-        renewed = Stream.of(bundle.getManagers().getTrustManagers())
-                .filter(X509TrustManager.class::isInstance)
-                .map(X509TrustManager.class::cast)
-                .findFirst();
+        authorities = Optional.of(TrustedAuthorities.of(bundle));
+        isRenewed = true;
     }
 
     /** @param chain what a handshake has accepted, the caller's own certificate first */
     boolean isStillValid(List<X509Certificate> chain, Instant now) {
-        return now.isBefore(end(chain))
-                && renewed.map(authorities -> isTrusted(chain, authorities)).orElse(true);
+        // The chain may not need an authority that has expired. Only a full check tells, but that takes time.
+        boolean isInDoubt = isRenewed || chain.stream().anyMatch(each -> hasExpired(each, now));
+        return !hasExpired(chain.getFirst(), now)
+                && (!isInDoubt || authorities.filter(trusted -> isTrusted(chain, trusted)).isPresent());
     }
 
-    /** A client may also send its root's certificate, or an old copy of it. Handshakes ignore that one's time. */
-    private static Instant end(List<X509Certificate> chain) {
-        var authorities = chain.stream()
-                .skip(1)
-                .filter(each -> !each.getSubjectX500Principal().equals(each.getIssuerX500Principal()));
-        return Stream.concat(Stream.of(chain.getFirst()), authorities)
-                .map(each -> each.getNotAfter().toInstant())
-                .min(Instant::compareTo)
-                .orElseThrow();
+    private static boolean hasExpired(X509Certificate certificate, Instant now) {
+        return !now.isBefore(certificate.getNotAfter().toInstant());
     }
 
     private static boolean isTrusted(List<X509Certificate> chain, X509TrustManager authorities) {

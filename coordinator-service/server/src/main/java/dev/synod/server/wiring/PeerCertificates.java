@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import dev.synod.server.security.TrustedAuthorities;
 import dev.synod.server.transport.PeerAddress;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.TransportSettings.Security;
@@ -11,9 +12,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
@@ -83,7 +82,7 @@ final class PeerCertificates {
                     .orElse(null);
             if (keys.getKey(alias, password) instanceof PrivateKey key) {
                 var chain = Arrays.stream(keys.getCertificateChain(alias)).map(X509Certificate.class::cast).toList();
-                return new Credentials(key, chain, roots(bundle));
+                return new Credentials(key, chain, TrustedAuthorities.of(bundle));
             }
             throw lacks(name, "keystore");
         } catch (GeneralSecurityException unreadable) {
@@ -100,14 +99,6 @@ final class PeerCertificates {
             }
         }
         return "";
-    }
-
-    private static X509ExtendedTrustManager roots(SslBundle bundle) {
-        return List.of(bundle.getManagers().getTrustManagers()).stream()
-                .filter(X509ExtendedTrustManager.class::isInstance)
-                .map(X509ExtendedTrustManager.class::cast)
-                .findFirst()
-                .orElseThrow();
     }
 
     private static InvalidServerSettingException lacks(String name, String store) {

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,17 @@ class OldCertificatesTest {
         }
     }
 
+    /** A chain often still has the way to an older root, for servers that do not know the new one. */
+    @Test
+    void butNotWithAnAuthorityThatItDoesNotNeed() {
+        var own = STAYING.certificate("shop.example");
+        var expired = STAYING.signedBy(new Authority("older"), Instant.now().minusSeconds(3_600));
+        var both = bundle(own.getCertificatePEM() + "\n" + expired.getCertificatePEM(), own, STAYING);
+        try (var client = HttpClient.newBuilder().sslContext(both.createSslContext()).build()) {
+            read(client).is(200);
+        }
+    }
+
     private static void isRefused(Answered answer) {
         assertThat(answer.is(ProblemType.UNAUTHENTICATED).text("detail")).contains("certificate has expired");
         assertThat(answer.header("Connection")).as("the next one may show a new certificate").contains("close");
@@ -83,8 +95,12 @@ class OldCertificatesTest {
     }
 
     private static SslBundle bundle(X509Bundle own, Authority trusted) {
+        return bundle(own.getCertificatePEM(), own, trusted);
+    }
+
+    private static SslBundle bundle(String chain, X509Bundle own, Authority trusted) {
         return SslBundle.of(new PemSslStoreBundle(
-                PemSslStoreDetails.forCertificate(own.getCertificatePEM()).withPrivateKey(own.getPrivateKeyPEM()),
+                PemSslStoreDetails.forCertificate(chain).withPrivateKey(own.getPrivateKeyPEM()),
                 PemSslStoreDetails.forCertificate(Authority.pem(trusted))));
     }
 

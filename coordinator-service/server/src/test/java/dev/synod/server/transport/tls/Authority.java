@@ -51,6 +51,18 @@ public final class Authority {
         return built(() -> certificate.buildIssuedBy(root));
     }
 
+    /** Returns a certificate for this authority's own key, which another one signs for two days to that moment. */
+    public X509Bundle signedBy(Authority other, Instant end) {
+        return built(() -> new CertificateBuilder()
+                .ecp256()
+                .subject(root.getCertificate().getSubjectX500Principal())
+                .publicKey(root.getKeyPair().getPublic())
+                .setIsCertificateAuthority(true)
+                .notBefore(end.minus(DAY.multipliedBy(2)))
+                .notAfter(end)
+                .buildIssuedBy(other.root));
+    }
+
     /** The certificates of these, as a file. */
     public static String pem(Authority... authorities) {
         return Stream.of(authorities).map(each -> each.root.getCertificatePEM()).collect(Collectors.joining("\n"));
