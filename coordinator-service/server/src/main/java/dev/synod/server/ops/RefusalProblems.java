@@ -10,9 +10,9 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
- * Lists the peers that refuse this node. They would otherwise look as if they were down.
+ * Lists the peers that refuse this node, or whose certificate it refuses. They would otherwise seem to be down.
  *
- * @param refusals returns each such peer's reason
+ * @param refusals returns for each such peer who refuses, and why
  */
 public record RefusalProblems(Supplier<SortedMap<NodeId, String>> refusals) implements ProblemService.Source {
 
@@ -20,9 +20,9 @@ public record RefusalProblems(Supplier<SortedMap<NodeId, String>> refusals) impl
     public List<Item> problems() {
         return refusals.get().entrySet().stream()
                 .map(refusal -> new Item(
-                        "peer-refuses",
+                        "peer-refusal",
                         Severity.warning,
-                        "Node " + refusal.getKey() + " runs, but refuses this node: " + refusal.getValue(),
+                        "Node " + refusal.getKey() + " runs, but " + refusal.getValue(),
                         Optional.of("Compare the settings, data directories and certificates of the two nodes. This"
                                 + " node keeps trying."),
                         Optional.empty()))

@@ -2,6 +2,7 @@ package dev.synod.server.transport;
 
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
+import dev.synod.server.transport.tls.Certificates;
 import dev.synod.server.transport.v1.Wire;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +61,7 @@ final class PeerConnection implements OutgoingStream.Events {
         return sender.isOpen();
     }
 
-    /** Why the peer has refused the last attempt to connect; empty if it has not. */
+    /** Says who has refused the last attempt to connect, and why; empty if nobody has. */
     Optional<String> lastRefusal() {
         return lastRefusal;
     }
@@ -159,10 +160,20 @@ final class PeerConnection implements OutgoingStream.Events {
                         + message.substring(message.indexOf(ALERT) + ALERT.length()) + "); its log says why");
     }
 
+    /** What is wrong with the peer's certificate, without the remedy; empty if the attempt ended for another reason. */
+    private static Optional<String> refusedCertificate(String reason) {
+        return Optional.of(reason)
+                .filter(message -> message.contains(Certificates.PRESENTED))
+                .map(message -> message.substring(message.indexOf(Certificates.PRESENTED)).split("\\. ", 2)[0])
+                .map(Handshake::printable);
+    }
+
     private void tell(Wire.Farewell farewell, boolean wasWelcome) {
         String reason = Handshake.printable(farewell.getReason());
-        lastRefusal = refusal(farewell, reason);
-        lastRefusal.filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
+        var refusal = refusal(farewell, reason);
+        lastRefusal = refusal.map(why -> "refuses this node: " + why)
+                .or(() -> refusedCertificate(farewell.getReason()).map(why -> "this node refuses it: it" + why));
+        refusal.filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
                 LOG.warn("node={} peer={} at={} refused this node: {}", transport.settings().self(), peer, address,
                         why));
         if (wasWelcome) {

@@ -64,7 +64,7 @@ final class PeerConnections {
         return true;
     }
 
-    /** The peers that have refused the last attempt to connect, and why. */
+    /** See {@link TcpTransport#refusals}. */
     SortedMap<NodeId, String> refusals() {
         var refusals = new TreeMap<NodeId, String>();
         connections.forEach((peer, connection) -> connection.lastRefusal().ifPresent(why -> refusals.put(peer, why)));

@@ -177,7 +177,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return peerServer.releases();
     }
 
-    /** The peers that have refused this node's last attempt to connect, and why. */
+    /** For each peer with which the last attempt to connect was refused: by which of the two nodes, and why. */
     public SortedMap<NodeId, String> refusals() {
         return connections.refusals();
     }

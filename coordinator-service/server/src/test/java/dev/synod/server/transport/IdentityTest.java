@@ -11,6 +11,7 @@ import dev.synod.node.PeerMessage;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
+import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.tls.Authority;
@@ -190,7 +191,7 @@ final class IdentityTest {
     @Test
     void anExpiredCertificateIsWorthNothing() {
         var yesterday = Instant.now().minus(Duration.ofHours(1));
-        nodes.member(1, holder(host(1)));
+        var problems = new RefusalProblems(nodes.member(1, holder(host(1)))::refusals);
         nodes.member(2, certified(credentials(authority.until(yesterday, host(2)), authority)));
 
         awaitBoth(
@@ -198,6 +199,10 @@ final class IdentityTest {
                         + yesterday.truncatedTo(ChronoUnit.SECONDS) + ". Renew it",
                 "node=2 peer=1 at=" + nodes.at(1) + " refused this node: it does not accept the certificate"
                         + " of this node (certificate_");
+        var text = "Node 2 runs, but this node refuses it: it presented a certificate for 127.0.0.2 that expired at "
+                + yesterday.truncatedTo(ChronoUnit.SECONDS);
+        Loopback.await("it is a problem", Duration.ofSeconds(30),
+                () -> problems.problems().stream().anyMatch(item -> item.text().equals(text)));
     }
 
     @Test

@@ -17,6 +17,9 @@ import javax.net.ssl.TrustManager;
  */
 public final class Certificates {
 
+    /** If this node refuses a certificate, the handshake's message has these words, and then says why. */
+    public static final String PRESENTED = " presented a certificate for ";
+
     private volatile Credentials own;
     private final ReloadingTrustManager trust;
     private volatile Runnable renewed = () -> {};

@@ -38,15 +38,16 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
         try {
             check.by(roots);
         } catch (CertificateException e) {
-            refused.accept(whose + sentence(chain, e));
-            throw e;
+            var sentence = whose + sentence(chain, e);
+            refused.accept(sentence);
+            throw new CertificateException(sentence, e.getCause()); // the cause decides which alert the peer gets
         }
     }
 
     /** Explains why a certificate is refused, and what to do. */
     static String sentence(X509Certificate[] chain, CertificateException refusal) {
         var certificate = chain[0];
-        var what = " presented a certificate for " + CertificateHosts.of(certificate);
+        var what = Certificates.PRESENTED + CertificateHosts.of(certificate);
         var causes = Stream.iterate((Throwable) refusal, cause -> cause != null, Throwable::getCause).toList();
         if (causes.stream().anyMatch(CertificateExpiredException.class::isInstance)) {
             return what + " that expired at " + certificate.getNotAfter().toInstant() + ". Renew it";
