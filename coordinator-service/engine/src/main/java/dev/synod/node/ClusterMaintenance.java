@@ -122,6 +122,9 @@ final class ClusterMaintenance {
     void heartbeatDue(long now) {
         heartbeats++;
         sync.heartbeatDue(now);
+        if (!canFeed()) {
+            observers.forgetReaders();
+        }
         observers.heartbeatDue(now);
         heedDifference();
         snapshots.heartbeatDue(now, node -> known(node, now));
@@ -298,7 +301,14 @@ final class ClusterMaintenance {
     // ---- messages
 
     void onFollow(NodeId from, PeerMessage.Follow follow, long now) {
-        observers.onFollow(from, follow, now, host::hears);
+        if (canFeed()) {
+            observers.onFollow(from, follow, now, host::hears);
+        }
+    }
+
+    /** A node that cannot keep up stays silent, so that its readers choose another source. */
+    private boolean canFeed() {
+        return consensus.isPresiding() || !snapshots.lacksRoom();
     }
 
     void onElsewhere(NodeId from, PeerMessage.Elsewhere elsewhere, long now) {
@@ -413,7 +423,7 @@ final class ClusterMaintenance {
                 consensus.truncated().next(),
                 snapshots.last(),
                 snapshots.room().bytes(),
-                consensus.isDiskFull() || snapshots.lacksRoom(),
+                consensus.isDiskFull() || snapshots.lacksRoom() || snapshots.isLedgerStuck(),
                 consensus.speed().isSlow(),
                 digests.differ(consensus.configuration().voters()),
                 longestTurn,

@@ -215,6 +215,10 @@ final class ObserverFeed {
         }
     }
 
+    void forgetReaders() {
+        readers.clear();
+    }
+
     void onConnectionLost(NodeId node) {
         readers.remove(node);
     }

@@ -5,12 +5,14 @@ import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Sends a snapshot to peers, part by part as they ask, and knows which decrees they will need after it. */
 final class SnapshotSender {
@@ -69,22 +71,31 @@ final class SnapshotSender {
         partsInTurn.clear();
     }
 
-    /** Whether a snapshot is in memory for peers. */
-    boolean hasSnapshot() {
-        return shipping.isPresent();
+    /** Whether a peer may be fetching the snapshot in memory. */
+    boolean isSending() {
+        return wanted().isPresent();
+    }
+
+    /** The snapshot in memory, unless it was lately offered only to stalled members. */
+    private Optional<Snapshot> wanted() {
+        return shipping.filter(sent -> sent.to().isEmpty() || !stalled.containsAll(sent.to().keySet()))
+                .map(Shipping::snapshot);
+    }
+
+    void forget() {
+        shipping = Optional.empty();
     }
 
     /** Forgets the snapshot if it has at least so many bytes. */
-    void forgetFrom(long bytes) {
+    void forgetIfAtLeast(long bytes) {
         shipping = shipping.filter(sent -> sent.snapshot().bytes().length < bytes);
     }
 
     /** Returns the slot after which a peer that learns still needs the decrees; empty if none does. */
     Optional<Slot> neededAfter() {
-        var sent = shipping.filter(it -> it.to().isEmpty() || !stalled.containsAll(it.to().keySet()))
-                .map(it -> it.snapshot().through());
-        var learned = learner.map(LearningMember::last);
-        return sent.filter(slot -> learned.filter(slot::isAbove).isEmpty()).or(() -> learned);
+        return Stream.of(wanted().map(Snapshot::through), learner.map(LearningMember::last))
+                .flatMap(Optional::stream)
+                .min(Comparator.comparingLong(Slot::number));
     }
 
     /** Sends the first part of the snapshot in memory. Returns false if there is none that is new enough. */

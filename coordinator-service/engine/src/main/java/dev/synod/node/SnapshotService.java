@@ -172,7 +172,7 @@ final class SnapshotService {
     private void take(long now) {
         busy = true;
         // Two large snapshots in memory could be too many. The learner asks for the new one.
-        sender.forgetFrom(settings.limits().ledger().bytes() / 2);
+        sender.forgetIfAtLeast(settings.limits().ledger().bytes() / 2);
         failedAt = Optional.of(now); // cleared after success
         var mark = difference;
         Consumer<Optional<Slot>> stored = through -> {
@@ -254,6 +254,11 @@ final class SnapshotService {
         return waits || noRoomAt.isPresent() || ((consensus.isDiskFull() || isOwnUnstored) && room.isFull());
     }
 
+    /** Whether clients must wait, because the disk has no room for the snapshot that would shorten the ledger. */
+    boolean isLedgerStuck() {
+        return isOwnUnstored && room.isStuck();
+    }
+
     private void waitForRoom() {
         noRoomAt = Optional.of(ports.clock().nanos());
         busy = true;
@@ -271,7 +276,7 @@ final class SnapshotService {
      */
     void setDifference(Optional<StateDigest> shown) {
         difference = shown;
-        shown.ifPresent(wrong -> sender.forgetFrom(0));
+        shown.ifPresent(wrong -> sender.forget());
     }
 
     /** Whether the snapshot in use must be stored again with a mark, so that the node knows it after a restart. */
@@ -282,8 +287,9 @@ final class SnapshotService {
     /** Sends the right state to a voter whose state is wrong, from time to time until it has one. */
     void repair(NodeId voter, long now) {
         boolean isDue = repairedAt.filter(at -> now - at < HEARTBEATS_TO_REPAIR * heartbeat).isEmpty();
-        if (isDue && !sender.hasSnapshot() && !busy && !loading) {
+        if (isDue && !sender.isSending() && !busy && !loading) {
             repairedAt = Optional.of(now);
+            sender.forget();
             shipNew(voter); // so that the voter still has all decrees after it
         }
     }
@@ -363,6 +369,11 @@ final class SnapshotService {
     void onPart(NodeId from, Part part, long now) {
         if (consensus.isPresiding() || !isNeeded(part.through())) {
             return;
+        }
+        if (unstored.filter(waiting -> part.size() < waiting.bytes().length / 4 * 3).isPresent()) {
+            unstored = Optional.empty(); // the state has shrunk, so the disk may have room for this one
+            noRoomAt = Optional.empty();
+            busy = false;
         }
         if (busy || needsMark()) {
             offer = Optional.of(new Offer(from, part.through()));

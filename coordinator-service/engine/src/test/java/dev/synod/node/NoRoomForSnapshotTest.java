@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class NoRoomForSnapshotTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);
+    private static final TopicName BULK = new TopicName("bulk");
     private static final Command HARMLESS = new Command.BreakLock(new LockName("a"));
 
     private final Table table = new Table(
@@ -89,16 +91,53 @@ class NoRoomForSnapshotTest {
         assertThat(table.wait(node().submit(HARMLESS, WITHIN))).isInstanceOf(Answer.Done.class);
     }
 
+    /** Each observer draws its source, so some of them try this node first. */
+    @Test
+    void observersLearnFromOtherNodes() {
+        var observers = IntStream.rangeClosed(10, 17).mapToObj(NodeId::new).toList();
+        observers.forEach(table::start);
+        table.advance(Duration.ofSeconds(10));
+
+        assertThat(observers).allSatisfy(observer -> assertThat(table.node(observer.number()).status().appliedThrough())
+                .isEqualTo(table.president().status().appliedThrough()));
+    }
+
+    @Test
+    void itTakesALaterSnapshotIfThatIsSmallEnough() {
+        table.journal(late).setRoomForSnapshots(500_000);
+        for (int time = 0; time < 20; time++) {
+            table.wait(table.president().submit(new Command.DeleteTopic(BULK), WITHIN));
+            publish(10);
+        }
+        table.advance(Duration.ofSeconds(15));
+
+        assertThat(table.wait(node().submit(HARMLESS, WITHIN))).isInstanceOf(Answer.Done.class);
+    }
+
+    /** The president then stops to propose before any ledger is so full that its node takes no more decrees. */
+    @Test
+    void thePresidentAlsoSaysSoIfItHasNoRoomForItsOwnSnapshot() {
+        table.all().forEach(node -> table.journal(node.status().self()).refuseSnapshots());
+
+        assertThat(publish(300)).isLessThan(200);
+
+        assertThat(table.president().status().storage().diskFull()).isTrue();
+    }
+
     private Node node() {
         return table.node(late.number());
     }
 
-    /** Publishes 20 kB ten times a second. Returns how many of these events were confirmed within that tenth. */
     private int publishForTenSeconds() {
+        return publish(100);
+    }
+
+    /** Publishes 20 kB ten times a second. Returns how many of these events were confirmed within that tenth. */
+    private int publish(int times) {
         var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[20_000]), List.of());
-        var publish = new Command.Publish(session, new TopicName("bulk"), List.of(draft), Optional.empty());
+        var publish = new Command.Publish(session, BULK, List.of(draft), Optional.empty());
         int confirmed = 0;
-        for (int time = 0; time < 100; time++) {
+        for (int time = 0; time < times; time++) {
             var answer = table.president().submit(publish, WITHIN);
             table.advance(Duration.ofMillis(100));
             confirmed += answer.isDone() && answer.join() instanceof Answer.Done ? 1 : 0;

@@ -23,7 +23,7 @@ public final class ReplayableJournal implements Journal {
     private boolean isFull;
     private boolean compacts = true;
     private Optional<Executor> thread = Optional.empty();
-    private boolean takesSnapshots = true;
+    private int roomForSnapshots = Integer.MAX_VALUE;
     private UnaryOperator<Snapshot> distortion = UnaryOperator.identity();
     private Optional<Snapshot> kept = Optional.empty();
     private Optional<Snapshot> inUse = Optional.empty();
@@ -61,14 +61,18 @@ public final class ReplayableJournal implements Journal {
         isFull = full;
     }
 
+    void setRoomForSnapshots(int bytes) {
+        roomForSnapshots = bytes;
+    }
+
     /** The disk has room for records, and none for a snapshot. */
     void refuseSnapshots() {
-        takesSnapshots = false;
+        roomForSnapshots = 0;
     }
 
     /** The disk has room for snapshots again. */
     void takeSnapshots() {
-        takesSnapshots = true;
+        roomForSnapshots = Integer.MAX_VALUE;
     }
 
     /** Whether the disk has room for the segment that begins after a snapshot. */
@@ -126,8 +130,8 @@ public final class ReplayableJournal implements Journal {
 
     @Override
     public synchronized boolean storeSnapshot(Snapshot snapshot) {
-        kept = Optional.of(distortion.apply(snapshot)).filter(any -> takesSnapshots);
-        return takesSnapshots;
+        kept = Optional.of(distortion.apply(snapshot)).filter(stored -> stored.bytes().length <= roomForSnapshots);
+        return kept.isPresent();
     }
 
     @Override

@@ -34,7 +34,7 @@ class StateDigestsTest {
     private static final Limits SMALL = new Limits(
             20_000, 512, 64, 20_000, new Ledger(100, 1L << 20, 50), 8, Limits.STANDARD.messages());
 
-    private final Table table = new Table(3, 3, SMALL);
+    private Table table = new Table(3, 3, SMALL);
     private final Map<Slot, List<Long>> reported = new HashMap<>();
 
     StateDigestsTest() {
@@ -45,6 +45,10 @@ class StateDigestsTest {
             }
             return false;
         });
+        openSession();
+    }
+
+    private void openSession() {
         table.advance(Duration.ofSeconds(2));
         var open = new Command.OpenSession(new ProcessName("a"), Duration.ofHours(1), Map.of(), Optional.empty());
         assertThat(table.wait(table.node(1).submit(open, WITHIN))).isInstanceOf(Answer.Done.class);
@@ -206,6 +210,29 @@ class StateDigestsTest {
         table.advance(Duration.ofSeconds(2));
 
         table.all().forEach(node -> assertThat(node.status().ready()).isTrue());
+    }
+
+    /** That member is offered a snapshot again and again, so the president always has one in memory. */
+    @Test
+    void aMemberWithoutRoomForASnapshotDoesNotPreventARepair() {
+        table = new Table(5, 5, SMALL);
+        openSession();
+        int president = table.president().status().self().number();
+        var late = table.others(table.president()).getFirst().status().self();
+        int different = table.others(table.president()).getLast().status().self().number();
+        table.kill(late);
+        work(president);
+        table.journal(late).refuseSnapshots();
+        table.start(late);
+        loseState(different);
+        work(president);
+        assertThat(table.node(different).status().ready()).isFalse();
+
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(30));
+
+        assertThat(table.node(late.number()).status().storage().diskFull()).isTrue();
+        assertThat(sessions(different)).isOne();
     }
 
     /** The node starts again from a snapshot without sessions and locks. For now, nobody can send it another. */
