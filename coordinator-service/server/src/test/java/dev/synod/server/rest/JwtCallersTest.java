@@ -74,7 +74,9 @@ class JwtCallersTest {
 
     private static KeyPair rsa() {
         try {
-            return KeyPairGenerator.getInstance("RSA").generateKeyPair();
+            var generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2_048); // the search for larger primes can take many seconds
+            return generator.generateKeyPair();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException(impossible);
         }
