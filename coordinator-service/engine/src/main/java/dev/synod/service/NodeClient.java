@@ -64,24 +64,25 @@ public final class NodeClient {
     /** The same in steps. {@code isShort} says after which outcomes the rest of the request is short. */
     Deferred<Answer<Outcome>> submit(
             Command command, Duration within, Predicate<Outcome> isShort, RequestContext request) {
-        return request.requester()
-                .filter(known -> command.namesSession())
-                .map(by -> Deferred.blocking(() -> submit(by, command, within, request)))
-                .orElseGet(() -> send(command, within, isShort, request));
+        if (request.requester().isEmpty() || !command.namesSession()) {
+            return send(command, within, isShort, request);
+        }
+        var by = request.requester().get();
+        Function<Optional<SessionId>, Deferred<Answer<Outcome>>> ask = permitted -> send(
+                new Command.ByCaller(by.name(), by.reason(), permitted, command),
+                request.waiter().limit(within),
+                outcome -> !(outcome instanceof Outcome.NotOwner) && isShort.test(outcome),
+                request);
+        return askWhilePermitted(by, ask, Optional.empty());
     }
 
-    private Answer<Outcome> submit(Requester by, Command command, Duration within, RequestContext request) {
-        Optional<SessionId> permitted = Optional.empty();
-        while (true) {
-            var asked = new Command.ByCaller(by.name(), by.reason(), permitted, command);
-            var answer = send(asked, request.waiter().limit(within), outcome -> false, request).await();
-            if (!(answer instanceof Answer.Done<Outcome> done)
-                    || !(done.value() instanceof Outcome.NotOwner(var session, var owner))
-                    || !by.sessions().allows(session, owner)) {
-                return answer;
-            }
-            permitted = Optional.of(session);
-        }
+    private static Deferred<Answer<Outcome>> askWhilePermitted(
+            Requester by, Function<Optional<SessionId>, Deferred<Answer<Outcome>>> ask, Optional<SessionId> permitted) {
+        return ask.apply(permitted).then(answer -> answer instanceof Answer.Done<Outcome> done
+                        && done.value() instanceof Outcome.NotOwner(var session, var owner)
+                        && by.sessions().allows(session, owner)
+                ? askWhilePermitted(by, ask, Optional.of(session))
+                : new Deferred.Ready<>(answer));
     }
 
     private Deferred<Answer<Outcome>> send(

@@ -136,25 +136,25 @@ public final class SessionService {
     }
 
     private Deferred<Answer<Lookup>> renew(Optional<SessionId> id, RequestContext request) {
-        return id.isPresent() && request.requester().isEmpty()
-                ? node.keepAlive(id.get(), state -> Lookup.of(state, id), Lookup::isShort, request)
-                : Deferred.blocking(() -> renewOwn(id, request));
+        Function<CoordinationState, Lookup> look = state -> Lookup.of(state, id);
+        if (id.isEmpty()) {
+            return node.read(Consistency.LOCAL, look, found -> false, request);
+        }
+        if (request.requester().isEmpty()) {
+            return node.keepAlive(id.get(), look, Lookup::isShort, request);
+        }
+        // The node renews any session, so its caller must be known first. Usually this node's state has it.
+        return node.read(Consistency.LOCAL, look, Lookup::isShort, request)
+                .then(local -> isOpen(local)
+                        ? new Deferred.Ready<>(local)
+                        : node.read(Consistency.LINEARIZABLE, look, Lookup::isShort, request))
+                .then(found -> mayRenew(found, request)
+                        ? node.keepAlive(id.get(), look, Lookup::isShort, request)
+                        : new Deferred.Ready<>(found));
     }
 
-    /**
-     * The node renews any session, so this method first needs the session's caller. It reads it from this node's state,
-     * and asks the cluster only if that has no such session.
-     */
-    private Answer<Lookup> renewOwn(Optional<SessionId> id, RequestContext request) {
-        Function<CoordinationState, Lookup> look = state -> Lookup.of(state, id);
-        var found = node.read(Consistency.LOCAL, look, request);
-        if (id.isPresent() && !isOpen(found)) {
-            found = node.read(Consistency.LINEARIZABLE, look, request);
-        }
-        boolean mayRenew = isOpen(found)
-                && found instanceof Answer.Done<Lookup> done
-                && !done.value().isOfAnother(request);
-        return mayRenew ? node.keepAlive(id.orElseThrow(), look, Lookup::isShort, request).await() : found;
+    private static boolean mayRenew(Answer<Lookup> found, RequestContext request) {
+        return isOpen(found) && found instanceof Answer.Done<Lookup> done && !done.value().isOfAnother(request);
     }
 
     private static boolean isOpen(Answer<Lookup> answer) {
