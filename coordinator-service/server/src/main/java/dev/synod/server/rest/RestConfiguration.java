@@ -12,6 +12,7 @@ import dev.synod.server.rest.http.Admission;
 import dev.synod.server.rest.http.AdmissionValve;
 import dev.synod.server.rest.http.ApiRequestInterceptor;
 import dev.synod.server.rest.http.BodyLimit;
+import dev.synod.server.rest.http.DirectFilter;
 import dev.synod.server.rest.http.DirectRequests;
 import dev.synod.server.rest.http.ErrorPage;
 import dev.synod.server.rest.http.EventLoop;
@@ -30,6 +31,7 @@ import dev.synod.server.rest.http.WatchedProtocol;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditFilter;
 import dev.synod.server.security.AuditSettings;
+import dev.synod.server.security.DirectAuthorization;
 import dev.synod.server.security.LocalRequestFilter;
 import dev.synod.service.ElectionService;
 import dev.synod.service.ExplanationService;
@@ -42,6 +44,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,6 +57,7 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -219,7 +223,6 @@ public class RestConfiguration {
         return new RequestMeters(registry, tracing.getIfAvailable(() -> Tracing.OFF));
     }
 
-    /** Answers no request if callers are known or an audit log is written: filters do that, before Spring MVC. */
     @Bean
     DirectRequests directRequests(
             @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mapping,
@@ -227,21 +230,20 @@ public class RestConfiguration {
             ReplyWriter writer,
             RequestMeters meters,
             ObjectProvider<Tracing> tracing,
-            ObjectProvider<AuditSettings> audit,
+            FilterRegistrationBean<AuditFilter> audit,
             FilterRegistrationBean<LocalRequestFilter> localRequests,
-            Environment environment,
+            ApplicationContext context,
             EventLoop loop) {
-        var local = Objects.requireNonNull(localRequests.getFilter());
-        boolean isFiltered = environment.containsProperty("synod.security.callers")
-                || audit.stream().anyMatch(settings -> settings.file().isPresent());
+        var filters = new ArrayList<DirectFilter>();
+        Optional.ofNullable(audit.getFilter()).filter(AuditFilter::isEnabled).ifPresent(filters::add);
+        if (localRequests.isEnabled()) {
+            filters.add(Objects.requireNonNull(localRequests.getFilter()));
+        }
+        if (context.getEnvironment().containsProperty("synod.security.callers")) {
+            filters.add(context.getBean(DirectAuthorization.class)); // without it, the instance must not start
+        }
         return new DirectRequests(
-                mapping,
-                requestRules,
-                writer,
-                meters,
-                tracing.getIfAvailable(() -> Tracing.OFF),
-                request -> !isFiltered && (!localRequests.isEnabled() || local.serves(request)),
-                loop);
+                mapping, requestRules, writer, meters, tracing.getIfAvailable(() -> Tracing.OFF), filters, loop);
     }
 
     @Bean

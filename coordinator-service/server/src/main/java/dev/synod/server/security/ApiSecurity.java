@@ -39,6 +39,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.WebAttributes;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.preauth.x509.X509AuthenticationFilter;
+import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,7 +54,7 @@ class ApiSecurity {
     /** The OpenAPI document is public. */
     private static final String PAGE = "/v1/openapi.json";
 
-    private static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
+    static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
 
     @Bean
     CallersFile callersFile(Environment environment) {
@@ -72,18 +73,25 @@ class ApiSecurity {
     }
 
     @Bean
-    SecurityFilterChain knownCallersOnly(
-            HttpSecurity http,
-            CallersFile file,
-            ObjectProvider<JwtDecoder> decoder,
-            CallerCertificates validity,
-            JsonMapper mapper) {
-        var recognizer = new CallerAuthentication(file, decoder.stream().findFirst(), validity);
+    CallerAuthentication callerAuthentication(
+            CallersFile file, ObjectProvider<JwtDecoder> decoder, CallerCertificates certificates) {
+        return new CallerAuthentication(file, decoder.stream().findFirst(), certificates);
+    }
+
+    @Bean
+    DirectAuthorization directAuthorization(CallerAuthentication recognizer) {
+        return new DirectAuthorization(recognizer);
+    }
+
+    @Bean
+    SecurityFilterChain knownCallersOnly(HttpSecurity http, CallerAuthentication recognizer, JsonMapper mapper) {
         var unknown = new UnauthenticatedEntryPoint(mapper);
         var certificates = new X509AuthenticationFilter();
         certificates.setPrincipalExtractor(certificate -> certificate);
         certificates.setAuthenticationDetailsSource(request -> request.getAttribute(CERTIFICATE_CHAIN));
         certificates.setAuthenticationManager(recognizer);
+        // By default, each request would leave an HTTP session in memory for half an hour.
+        certificates.setSecurityContextRepository(new RequestAttributeSecurityContextRepository());
         return http.securityMatcher(API)
                 .addFilter(certificates)
                 .addFilterBefore(ApiSecurity::storeCaller, AuthorizationFilter.class)
@@ -106,8 +114,8 @@ class ApiSecurity {
     private static void storeCaller(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         var authentication = SecurityContextHolder.getContext().getAuthentication();
-        if (authentication != null && authentication.getPrincipal() instanceof Caller caller) {
-            caller.sent((HttpServletRequest) request);
+        if (authentication != null) {
+            CallerAuthentication.store(authentication, (HttpServletRequest) request);
         }
         chain.doFilter(request, response);
     }

@@ -1,5 +1,6 @@
 package dev.synod.server.security;
 
+import dev.synod.server.rest.http.DirectFilter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -21,13 +22,14 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes a line of JSON for each request of the API: who sent it, from where, what it was about, and whether it was
  * allowed. It never writes credentials, bodies or queries.
  */
-public final class AuditFilter extends HttpFilter {
+public final class AuditFilter extends HttpFilter implements DirectFilter {
 
     /** The request attribute with the names that are in the body and not in the path. */
     static final String NAMES = AuditFilter.class.getName();
 
     private static final String API = "/v1/";
     private static final String STREAM = "/stream";
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final int LONGEST_PATH = 500;
 
     private final transient JsonMapper mapper;
@@ -35,12 +37,17 @@ public final class AuditFilter extends HttpFilter {
     private final boolean reads;
     private final boolean knowsCallers;
 
+    /** The headers in which a proxy may name the client's address. */
+    private final transient List<String> forwarded;
+
     /** @param environment says whether callers must authenticate */
     public AuditFilter(AuditSettings settings, JsonMapper mapper, Environment environment) {
         this.knowsCallers = environment.containsProperty(ApiSecurityConfiguration.FILE);
         this.mapper = mapper;
         this.file = settings.file().map(path -> new AuditFile(path, settings));
         this.reads = settings.reads();
+        var custom = environment.getProperty("server.tomcat.remoteip.remote-ip-header", FORWARDED_FOR);
+        forwarded = List.of("Forwarded", FORWARDED_FOR, custom);
     }
 
     /** How many lines were lost since the start. */
@@ -64,6 +71,22 @@ public final class AuditFilter extends HttpFilter {
                 write(request, response);
             }
         }
+    }
+
+    /** Whether it writes a log at all. */
+    public boolean isEnabled() {
+        return file.isPresent();
+    }
+
+    /** Only Tomcat knows whether to believe a proxy. */
+    @Override
+    public boolean accepts(HttpServletRequest request) {
+        return forwarded.stream().allMatch(header -> request.getHeader(header) == null);
+    }
+
+    @Override
+    public void ended(HttpServletRequest request, HttpServletResponse response) {
+        write(request, response);
     }
 
     /** The answer of a request that may last for hours: its line is written when it begins. */

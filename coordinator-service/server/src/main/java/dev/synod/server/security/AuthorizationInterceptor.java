@@ -2,14 +2,11 @@ package dev.synod.server.security;
 
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
-import dev.synod.server.rest.http.Permission;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.service.Requester;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
@@ -19,9 +16,14 @@ final class AuthorizationInterceptor implements HandlerInterceptor {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (!(handler instanceof HandlerMethod endpoint) || !endpoint.hasMethodAnnotation(ApiOperation.class)) {
-            return true; // not an endpoint of the API
+        if (handler instanceof HandlerMethod endpoint && endpoint.hasMethodAnnotation(ApiOperation.class)) {
+            authorize(request, endpoint);
         }
+        return true;
+    }
+
+    /** Throws unless the request's caller may use this endpoint of the API. */
+    static void authorize(HttpServletRequest request, HandlerMethod endpoint) {
         RequiresRight required = endpoint.getMethodAnnotation(RequiresRight.class);
         if (required == null) {
             throw new IllegalStateException(endpoint + " has no @RequiresRight");
@@ -30,14 +32,9 @@ final class AuthorizationInterceptor implements HandlerInterceptor {
             throw new IllegalStateException("the request has no authenticated caller");
         }
         Caller caller = Caller.of(request);
-        Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         request.setAttribute(RequestContexts.REQUESTER, requester(caller, required, request));
-        if (authentication != null && authentication.getCredentials() instanceof Permission permission) {
-            request.setAttribute(Permission.ATTRIBUTE, permission);
-        }
         check(caller, required, request);
         RequestContexts.session(request).ifPresent(session -> Authorization.requireSession(caller, session));
-        return true;
     }
 
     private static Requester requester(Caller caller, RequiresRight required, HttpServletRequest request) {

@@ -56,12 +56,17 @@ final class BodyAuthorization extends RequestBodyAdviceAdapter {
             MethodParameter parameter,
             Type type,
             Class<? extends HttpMessageConverter<?>> converter) {
+        authorize(request, body);
+        return body;
+    }
+
+    /** Throws unless the request's caller has the rights to the names in its body. */
+    static void authorize(HttpServletRequest request, Object body) {
         var names = names(body);
         if (!names.isEmpty()) {
             request.setAttribute(AuditFilter.NAMES, names);
         }
         check(body, Caller.of(request));
-        return body;
     }
 
     /** The names of what a request is about, if they are in its body and not in its path. */

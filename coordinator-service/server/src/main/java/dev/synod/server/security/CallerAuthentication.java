@@ -3,6 +3,8 @@ package dev.synod.server.security;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.Permission;
+import dev.synod.server.security.VerifiedJwts.Claims;
+import jakarta.servlet.http.HttpServletRequest;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -35,6 +37,7 @@ final class CallerAuthentication implements AuthenticationManager {
     private final CallersFile file;
     private final Optional<JwtDecoder> decoder;
     private final CallerCertificates certificates;
+    private final VerifiedJwts verified = new VerifiedJwts();
 
     /** @param decoder verifies JWTs with the keys of their issuer; empty if none is configured */
     CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder, CallerCertificates certificates) {
@@ -53,13 +56,51 @@ final class CallerAuthentication implements AuthenticationManager {
                     default -> new Proofs(List.of(), now -> true);
                 };
         return switch (file.callers().authenticate(proofs.credentials(), Instant.now())) {
-            case CallerLookup.Known(var caller) -> {
-                Permission permission = () -> refusal(caller, proofs);
-                yield new PreAuthenticatedAuthenticationToken(caller, permission, List.of());
-            }
+            case CallerLookup.Known(var caller) -> authenticated(caller, proofs);
             case CallerLookup.Expired() -> throw new CredentialsExpiredException("expired");
             case CallerLookup.Unknown() -> throw new BadCredentialsException("unknown");
         };
+    }
+
+    /** Reads the callers file again, if that is due. */
+    void refresh() {
+        file.callers();
+    }
+
+    /** Empty if the token is not valid, or if only the callers file or an issuer can tell. Waits for neither. */
+    Optional<Authentication> authenticateAtOnce(String secret) {
+        var hash = TokenHash.shown(secret);
+        return isJwt(secret)
+                ? verified.find(hash, Instant.now()).flatMap(token -> knownAtOnce(bearing(hash, Optional.of(token))))
+                : knownAtOnce(bearing(hash, Optional.empty()));
+    }
+
+    /** The same for a certificate that a handshake has accepted. */
+    Optional<Authentication> authenticateAtOnce(List<X509Certificate> chain) {
+        return knownAtOnce(presenting(chain));
+    }
+
+    private Optional<Authentication> knownAtOnce(Proofs proofs) {
+        var now = Instant.now();
+        return file.recent()
+                .filter(callers -> proofs.isValid().test(now))
+                .flatMap(callers -> callers.authenticate(proofs.credentials(), now) instanceof CallerLookup.Known known
+                        ? Optional.of(authenticated(known.caller(), proofs))
+                        : Optional.empty());
+    }
+
+    private Authentication authenticated(Caller caller, Proofs proofs) {
+        Permission permission = () -> refusal(caller, proofs);
+        return new PreAuthenticatedAuthenticationToken(caller, permission, List.of());
+    }
+
+    /** Stores the caller and its {@link Permission} in the request, if this class has authenticated one. */
+    static void store(Authentication authentication, HttpServletRequest request) {
+        if (authentication.getPrincipal() instanceof Caller caller
+                && authentication.getCredentials() instanceof Permission permission) {
+            caller.sent(request);
+            request.setAttribute(Permission.ATTRIBUTE, permission);
+        }
     }
 
     /** What a caller has shown, and whether that is still valid at some time, whatever the file says. */
@@ -82,11 +123,21 @@ final class CallerAuthentication implements AuthenticationManager {
     }
 
     private Proofs bearing(String secret) {
-        List<Credential> proofs = new ArrayList<>(List.of(new Credential.Bearing(TokenHash.shown(secret))));
-        boolean isJwt = secret.chars().filter(letter -> letter == '.').count() == 2;
-        var token = isJwt ? decoder.flatMap(issuer -> verified(issuer, secret)) : Optional.<Jwt>empty();
-        token.map(Jwt::getSubject).map(Credential.Jwt::new).ifPresent(proofs::add);
-        var expires = token.map(Jwt::getExpiresAt);
+        var hash = TokenHash.shown(secret);
+        var token = decoder.filter(issuer -> isJwt(secret)).flatMap(issuer -> verify(issuer, secret)).map(Claims::of);
+        token.ifPresent(claims -> verified.add(hash, claims, Instant.now()));
+        return bearing(hash, token);
+    }
+
+    private static boolean isJwt(String secret) {
+        int second = secret.indexOf('.', secret.indexOf('.') + 1);
+        return second >= 0 && secret.indexOf('.', second + 1) < 0;
+    }
+
+    private static Proofs bearing(TokenHash hash, Optional<Claims> token) {
+        List<Credential> proofs = new ArrayList<>(List.of(new Credential.Bearing(hash)));
+        token.flatMap(Claims::subject).map(Credential.Jwt::new).ifPresent(proofs::add);
+        var expires = token.flatMap(Claims::expires);
         return new Proofs(proofs, now -> expires.map(now::isBefore).orElse(true));
     }
 
@@ -97,7 +148,7 @@ final class CallerAuthentication implements AuthenticationManager {
         return new Proofs(certified(chain.getFirst()), now -> certificates.isStillValid(chain, now));
     }
 
-    private static Optional<Jwt> verified(JwtDecoder decoder, String token) {
+    private static Optional<Jwt> verify(JwtDecoder decoder, String token) {
         try {
             return Optional.of(decoder.decode(token));
         } catch (BadJwtException forged) {

@@ -68,6 +68,11 @@ public final class CallersFile {
         return seen.callers();
     }
 
+    /** The same without reading the file; empty if that is due. */
+    Optional<Callers> recent() {
+        return System.nanoTime() - lastLook.get() < LOOK_EVERY ? Optional.of(seen.callers()) : Optional.empty();
+    }
+
     /** Reloads the file if it has changed. Only one thread does this; the others use the present callers. */
     void look() {
         Seen before = seen;

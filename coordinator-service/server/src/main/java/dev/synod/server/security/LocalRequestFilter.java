@@ -2,6 +2,7 @@ package dev.synod.server.security;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import dev.synod.server.rest.http.DirectFilter;
 import dev.synod.server.rest.http.ProblemResponses;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -26,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>The owner of a domain can let its name resolve to 127.0.0.1. The browser then takes the API for a part of the
  * page's site, and shows the page its answers. The headers {@code Host} and {@code Origin} reveal the name.
  */
-public final class LocalRequestFilter extends HttpFilter {
+public final class LocalRequestFilter extends HttpFilter implements DirectFilter {
 
     /**
      * Names that nobody can register in the public DNS: those without a dot, such as a container's, and those below
@@ -68,8 +69,8 @@ public final class LocalRequestFilter extends HttpFilter {
         }
     }
 
-    /** Whether this filter lets the request pass. */
-    public boolean serves(HttpServletRequest request) {
+    @Override
+    public boolean accepts(HttpServletRequest request) {
         return foreign(request).isEmpty();
     }
 

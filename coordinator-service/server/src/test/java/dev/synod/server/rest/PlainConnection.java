@@ -15,7 +15,15 @@ class PlainConnection implements AutoCloseable {
 
     private static final Pattern LENGTH = Pattern.compile("Content-Length: (\\d+)");
 
-    final Socket socket = new Socket();
+    final Socket socket;
+
+    PlainConnection() {
+        this(new Socket());
+    }
+
+    PlainConnection(Socket socket) {
+        this.socket = socket;
+    }
 
     static PlainConnection to(int port) {
         var connection = new PlainConnection();

@@ -2,6 +2,8 @@ package dev.synod.server.rest.http;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -9,9 +11,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import org.apache.tomcat.util.http.parser.Host;
+import org.apache.tomcat.util.net.SSLSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +43,9 @@ final class DirectRequest extends HttpServletRequestWrapper {
     private final byte[] body;
     private final String header;
     private final Map<String, Object> attributes = new HashMap<>(8);
+
+    private @Nullable String remoteAddr;
+    private Optional<SSLSupport> tls = Optional.empty();
 
     /** Read when they are needed: a request that is refused has no use for them. */
     private @Nullable List<Field> fields;
@@ -139,6 +146,25 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return body;
     }
 
+    void setRemoteAddr(@Nullable String address) {
+        remoteAddr = address;
+    }
+
+    @Override
+    public @Nullable String getRemoteAddr() {
+        return remoteAddr;
+    }
+
+    /** Notes that the request has arrived in this TLS session. */
+    void setTls(SSLSupport session) {
+        tls = Optional.of(session);
+    }
+
+    @Override
+    public boolean isSecure() {
+        return tls.isPresent();
+    }
+
     @Override
     public String getMethod() {
         return method;
@@ -201,7 +227,15 @@ final class DirectRequest extends HttpServletRequestWrapper {
 
     @Override
     public @Nullable Object getAttribute(String name) {
-        return attributes.get(name);
+        return name.equals(SSLSupport.CERTIFICATE_KEY) ? certificates() : attributes.get(name);
+    }
+
+    private X509Certificate @Nullable [] certificates() {
+        try {
+            return tls.isPresent() ? tls.get().getPeerCertificateChain() : null;
+        } catch (IOException unreadable) {
+            return null;
+        }
     }
 
     @Override

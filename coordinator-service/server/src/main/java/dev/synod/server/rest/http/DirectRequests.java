@@ -5,7 +5,6 @@ import dev.synod.server.rest.http.EndpointTable.Endpoint;
 import dev.synod.service.Deferred;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.NodeClient;
-import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.core.JacksonException;
 
@@ -42,13 +42,13 @@ public final class DirectRequests {
     private final ReplyWriter writer;
     private final RequestMeters meters;
     private final Tracing tracing;
-    private final Predicate<HttpServletRequest> isServed;
+    private final List<DirectFilter> filters;
     private final EventLoop loop;
     private final Phaser running = new Phaser(1);
 
     /**
      * @param mapping has the endpoints
-     * @param isServed whether no filter would refuse the request
+     * @param filters one for each servlet filter that could refuse a request, or must see it
      */
     public DirectRequests(
             RequestMappingHandlerMapping mapping,
@@ -56,26 +56,27 @@ public final class DirectRequests {
             ReplyWriter writer,
             RequestMeters meters,
             Tracing tracing,
-            Predicate<HttpServletRequest> isServed,
+            List<DirectFilter> filters,
             EventLoop loop) {
         this.endpoints = new EndpointTable(mapping.getHandlerMethods(), writer.mapper());
         this.rules = rules;
         this.writer = writer;
         this.meters = meters;
         this.tracing = tracing;
-        this.isServed = isServed;
+        this.filters = List.copyOf(filters);
         this.loop = loop;
     }
 
     /** A request, its endpoint, and the arguments with which to call it. */
     record Call(DirectRequest request, Endpoint endpoint, List<@Nullable Object> arguments) {}
 
-    /** Empty if only Tomcat can answer the request. Nothing is done yet. */
+    /** Empty if only Tomcat can answer the request. Nothing is done yet. It may read a file. */
     Optional<Call> read(DirectRequest request) {
+        filters.forEach(DirectFilter::refresh);
         return read(request, endpoint -> true);
     }
 
-    /** As {@link #read}; also empty if an event loop cannot answer the request. */
+    /** As {@link #read}, but never blocks; also empty if an event loop cannot answer the request. */
     Optional<Call> readDeferred(DirectRequest request) {
         return read(request, endpoint -> isDeferred(request, endpoint));
     }
@@ -98,22 +99,47 @@ public final class DirectRequests {
         }
         var path = EndpointTable.segments(request.getRequestURI());
         var endpoint = endpoints.find(request.getMethod(), path).filter(wanted);
-        if (endpoint.isEmpty() || !isOrdinary(request, endpoint.get()) || !isServed.test(request)) {
+        if (endpoint.isEmpty() || !isOrdinary(request, endpoint.get()) || !isAccepted(request)) {
             return Optional.empty();
         }
         try {
             return endpoint.get()
                     .arguments(request, path)
-                    .map(arguments -> new Call(request, endpoint.get(), arguments));
+                    .map(arguments -> new Call(request, endpoint.get(), arguments))
+                    .filter(call -> filters.isEmpty() || isAllowed(call, path));
         } catch (JacksonException unreadable) {
             return Optional.empty();
         }
     }
 
+    private boolean isAccepted(DirectRequest request) {
+        for (var filter : filters) {
+            if (!filter.accepts(request)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isAllowed(Call call, List<String> path) {
+        var request = call.request();
+        var endpoint = call.endpoint();
+        request.setAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE, endpoint.handler());
+        request.setAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE, endpoint.variables(path));
+        var body = endpoint.bodyIn(call.arguments());
+        for (var filter : filters) {
+            if (!filter.allows(request, endpoint.handler(), body)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static boolean isOrdinary(DirectRequest request, Endpoint endpoint) {
         var accept = request.getHeader("Accept");
         boolean hasBody = request.body().length > 0;
-        return (accept == null || accept.equals(ANYTHING) || accept.equals(MediaTypes.JSON))
+        return request.body().length <= WatchedProtocol.SOCKET_BUFFER // TLS enlarges the buffer
+                && (accept == null || accept.equals(ANYTHING) || accept.equals(MediaTypes.JSON))
                 && endpoint.body().map(needed -> needed == hasBody).orElse(true)
                 && (!hasBody || MediaTypes.JSON.equals(request.getHeader("Content-Type")));
     }
@@ -154,11 +180,16 @@ public final class DirectRequests {
             this.socket = socket;
             this.connection = connection;
             this.admission = admission;
-            response = new DirectResponse(socket);
+            response = new DirectResponse(socket, this::addHeaders);
             running.register();
             call.request().setAttribute(ClientConnection.ATTRIBUTE, connection);
+            call.request().setRemoteAddr(socket.getRemoteAddr());
             span = tracing.begin(call.request());
             left = attempt(this::callEndpoint);
+        }
+
+        private void addHeaders(DirectResponse answer) {
+            filters.forEach(filter -> filter.addHeaders(call.request(), answer));
         }
 
         private Deferred<?> callEndpoint() throws IOException, ReflectiveOperationException {
@@ -277,6 +308,7 @@ public final class DirectRequests {
         private void release() {
             span.end(call.request().getMethod(), call.endpoint().pattern(), response.getStatus());
             connection.leave();
+            filters.forEach(filter -> filter.ended(call.request(), response));
             running.arriveAndDeregister();
         }
     }

@@ -7,8 +7,10 @@ import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.apache.tomcat.util.http.FastHttpDateFormat;
 import org.apache.tomcat.util.net.SocketWrapperBase;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a {@link DirectRequest}. It has what endpoints use of the servlet API; everything else fails.
@@ -22,15 +24,21 @@ final class DirectResponse extends HttpServletResponseWrapper {
     private static final int CHUNK = 16 << 10;
 
     private final SocketWrapperBase<?> socket;
-    private final StringBuilder header = new StringBuilder(200);
+    private final Consumer<DirectResponse> beforeHead;
+
+    /** Each line has a line break before it and after it. */
+    private final StringBuilder header = new StringBuilder(300).append("\r\n");
+
     private final Body body = new Body();
     private int status = SC_OK;
     private boolean isChunked;
     private boolean mayBlock = true;
 
-    DirectResponse(SocketWrapperBase<?> socket) {
+    /** @param beforeHead may add the last headers */
+    DirectResponse(SocketWrapperBase<?> socket, Consumer<DirectResponse> beforeHead) {
         super(UNSUPPORTED);
         this.socket = socket;
+        this.beforeHead = beforeHead;
     }
 
     @Override
@@ -47,6 +55,24 @@ final class DirectResponse extends HttpServletResponseWrapper {
     @Override
     public void setHeader(String name, String value) {
         header.append(name).append(": ").append(value).append("\r\n");
+    }
+
+    @Override
+    public void addHeader(String name, String value) {
+        setHeader(name, value);
+    }
+
+    /** The name must be written as when the header was set. */
+    @Override
+    public @Nullable String getHeader(String name) {
+        String start = "\r\n" + name + ": ";
+        int line = header.indexOf(start);
+        return line < 0 ? null : header.substring(line + start.length(), header.indexOf("\r\n", line + 2));
+    }
+
+    @Override
+    public boolean containsHeader(String name) {
+        return getHeader(name) != null;
     }
 
     @Override
@@ -86,7 +112,8 @@ final class DirectResponse extends HttpServletResponseWrapper {
     }
 
     private byte[] head() {
-        return ("HTTP/1.1 " + status + " \r\n" + header + "Date: " + FastHttpDateFormat.getCurrentDate() + "\r\n\r\n")
+        beforeHead.accept(this);
+        return ("HTTP/1.1 " + status + " " + header + "Date: " + FastHttpDateFormat.getCurrentDate() + "\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 

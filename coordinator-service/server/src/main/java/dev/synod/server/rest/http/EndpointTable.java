@@ -93,6 +93,28 @@ final class EndpointTable {
             return Optional.of(values);
         }
 
+        /** Returns the values of the path's variables by their names. */
+        Map<String, String> variables(List<String> asked) {
+            var variables = new HashMap<String, String>();
+            for (int segment = 0; segment < path.size(); segment++) {
+                var name = path.get(segment);
+                if (name.charAt(0) == '{') {
+                    variables.put(name.substring(1, name.length() - 1), asked.get(segment));
+                }
+            }
+            return variables;
+        }
+
+        /** Returns the argument that is the request's body; null if there is none. */
+        @Nullable Object bodyIn(List<@Nullable Object> values) {
+            for (var parameter : handler.getMethodParameters()) {
+                if (parameter.hasParameterAnnotation(RequestBody.class)) {
+                    return values.get(parameter.getParameterIndex());
+                }
+            }
+            return null;
+        }
+
         @Nullable Object call(List<@Nullable Object> values) throws InvocationTargetException, IllegalAccessException {
             return handler.getMethod().invoke(handler.getBean(), values.toArray());
         }

@@ -22,8 +22,8 @@ public record HeapLimits(int connections, int requests, int sending, int incompl
     /** Tomcat's buffers of a socket (see {@link WatchedProtocol}), and other memory per connection. */
     static final int CONNECTION_BYTES = 6 << 10;
 
-    /** With TLS, each of four buffers has room for a record of 16 KiB. */
-    private static final int ENCRYPTED_BYTES = 70 << 10;
+    /** With TLS, each of four buffers has room for a record of 16 KiB, and two may grow by 2 KiB. */
+    private static final int ENCRYPTED_BYTES = 74 << 10;
 
     /**
      * Tomcat's buffers of a request. It allocates the header buffers of request and answer in full size, 16 KiB and 8

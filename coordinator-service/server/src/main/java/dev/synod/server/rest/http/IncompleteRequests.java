@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.apache.tomcat.util.net.AbstractEndpoint;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
-import org.apache.tomcat.util.net.SecureNioChannel;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
@@ -158,8 +157,8 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         return admission.isPresent()
                 && (!admission.get().isQuiet(coming.size()) || admission.get().isBusyWithLarge(coming.size()))
                 && socket.getCurrentProcessor() == null
-                && socket instanceof NioSocketWrapper
-                && !(socket.getSocket() instanceof SecureNioChannel);
+                && socket instanceof NioSocketWrapper nio
+                && !ClientSockets.hasTls(nio);
     }
 
     /** Returns what a thread must go on with; empty if the request is incomplete, queued or refused. */
@@ -236,13 +235,12 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             if (lacksPlace(request.get(), 0)) {
                 return queueOrRefuse(socket, request.get(), hasReturned);
             }
-            var call = socket.getSocket() instanceof SecureNioChannel
-                    ? Optional.<DirectRequests.Call>empty()
-                    : direct.get().flatMap(answering -> answering.read(request.get()));
+            var call = request.filter(whole -> endpoint.describeTls(whole, socket))
+                    .flatMap(whole -> direct.get().flatMap(answering -> answering.read(whole)));
             if (call.isEmpty()) {
                 return Next.TOMCAT;
             }
-            if (!answer(call.get(), socket)) {
+            if (!answer(call.get(), socket) || !ClientSockets.decryptRest(socket)) {
                 return Next.CLOSED;
             }
             if (socket.getSocketBufferHandler().isReadBufferEmpty()) {
@@ -259,13 +257,16 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
 
     private synchronized RequestLoop createLoop() {
         if (loop.isEmpty()) {
-            var answering = direct.get().orElseThrow();
-            loop = Optional.of(new RequestLoop(answering, admission.orElseThrow(), this::takeBack, coming::returned));
+            var tomcatsSide = new RequestLoop.Lender(this::takeBack, coming::returned, endpoint::describeTls);
+            loop = Optional.of(new RequestLoop(direct.get().orElseThrow(), admission.orElseThrow(), tomcatsSide));
         }
         return loop.get();
     }
 
     private void takeBack(NioSocketWrapper socket) {
+        if (!socket.isClosed() && !ClientSockets.decryptRest(socket)) {
+            socket.close();
+        }
         if (socket.isClosed() || socket.getSocketBufferHandler().isReadBufferEmpty()) {
             awaitNext(socket);
             return;
@@ -310,7 +311,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             }
         }
         try {
-            boolean isClosed = socket.getSocket().read(buffers.getReadBuffer()) < 0;
+            boolean isClosed = !ClientSockets.read(socket);
             var frame = RequestFrame.of(buffers.getReadBuffer());
             if (frame.isReady()) {
                 return Optional.of(frame);
@@ -351,7 +352,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
     /** Passes a request to the loop's queue; false if it cannot go there. */
     private boolean queue(NioSocketWrapper socket, DirectRequest request, boolean hasReturned) {
         return !hasReturned
-                && !(socket.getSocket() instanceof SecureNioChannel)
+                && !ClientSockets.hasTls(socket)
                 && (loop.isPresent() || direct.get().flatMap(answering -> answering.readDeferred(request)).isPresent())
                 && loop().enqueue(socket, request);
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
+import org.apache.tomcat.util.net.SecureNioChannel;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
@@ -56,6 +57,18 @@ final class LimitedEndpoint extends NioEndpoint {
     /** Lets a thread read from the connection; false if there is none. */
     boolean readInThread(SocketWrapperBase<NioChannel> socket) {
         return super.processSocket(socket, SocketEvent.OPEN_READ, true);
+    }
+
+    /**
+     * Tells a request its TLS session, if it has one. Returns false if the handshake was for another host, which may
+     * trust other authorities. Tomcat then refuses the request.
+     */
+    boolean describeTls(DirectRequest request, NioSocketWrapper socket) {
+        if (!(socket.getSocket() instanceof SecureNioChannel secure)) {
+            return true;
+        }
+        request.setTls(secure.getSSLSupport());
+        return checkSni(socket.getSniHostName(), request.getServerName());
     }
 
     private void makeRoom(int wanted) {

@@ -66,7 +66,9 @@ final class RequestFrame {
 
     /** Whether to serve the request now. */
     boolean isReady() {
-        if (!buffer.hasRemaining() || (buffer.position() > 0 && buffer.get(0) == TLS_HANDSHAKE)) {
+        // With TLS, the rest of the buffer is for the next record.
+        boolean isFull = buffer.position() >= Math.min(buffer.limit(), WatchedProtocol.SOCKET_BUFFER);
+        if (isFull || (buffer.position() > 0 && buffer.get(0) == TLS_HANDSHAKE)) {
             return true;
         }
         if (!isWhole || isExpecting) { // a client that sends Expect waits for an answer

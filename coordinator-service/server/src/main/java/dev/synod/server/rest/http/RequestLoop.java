@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
@@ -57,8 +58,7 @@ final class RequestLoop {
     private final EventLoop loop;
     private final DirectRequests direct;
     private final Admission admission;
-    private final Consumer<NioSocketWrapper> giveBack;
-    private final IntSupplier givenBack;
+    private final Lender lender;
     private final int most;
 
     /** Only the loop changes it. */
@@ -74,16 +74,22 @@ final class RequestLoop {
     private long spent;
 
     /**
+     * Tomcat's side of the connections.
+     *
      * @param giveBack lets Tomcat go on with a connection and with what its buffer has; must not block
      * @param givenBack how many requests that were given back have no thread yet, and so no place
+     * @param describeTls see {@link LimitedEndpoint#describeTls}
      */
-    RequestLoop(
-            DirectRequests direct, Admission admission, Consumer<NioSocketWrapper> giveBack, IntSupplier givenBack) {
+    record Lender(
+            Consumer<NioSocketWrapper> giveBack,
+            IntSupplier givenBack,
+            BiPredicate<DirectRequest, NioSocketWrapper> describeTls) {}
+
+    RequestLoop(DirectRequests direct, Admission admission, Lender lender) {
         loop = direct.loop();
         this.direct = direct;
         this.admission = admission;
-        this.giveBack = giveBack;
-        this.givenBack = givenBack;
+        this.lender = lender;
         // Tomcat cannot close these to make room for new ones.
         most = Math.min(MOST_CONNECTIONS, admission.limits().connections() / 4);
     }
@@ -105,7 +111,7 @@ final class RequestLoop {
     /** Empty if the connection went back to Tomcat. */
     private Optional<Connection> take(NioSocketWrapper socket) {
         if (!hasRoomFor(socket)) {
-            giveBack.accept(socket);
+            lender.giveBack().accept(socket);
             return Optional.empty();
         }
         var connection = connections.computeIfAbsent(socket, Connection::new);
@@ -166,7 +172,7 @@ final class RequestLoop {
     }
 
     private boolean mustWait(DirectRequest request) {
-        return admission.mustWait(request.priority(), givenBack.getAsInt());
+        return admission.mustWait(request.priority(), lender.givenBack().getAsInt());
     }
 
     private void serveQueuesLater() {
@@ -251,17 +257,15 @@ final class RequestLoop {
         }
 
         private void read() throws IOException {
-            var buffers = socket.getSocketBufferHandler();
-            buffers.configureReadBufferForWrite();
-            if (socket.getSocket().read(buffers.getReadBuffer()) < 0) {
+            if (!ClientSockets.read(socket)) {
                 leave();
                 return;
             }
-            var frame = RequestFrame.of(buffers.getReadBuffer());
+            var frame = RequestFrame.of(socket.getSocketBufferHandler().getReadBuffer());
             if (!frame.isReady()) {
                 return;
             }
-            var request = frame.request();
+            var request = frame.request().filter(whole -> lender.describeTls().test(whole, socket));
             if (request.isEmpty()) {
                 leave();
             } else if (!mustWait(request.get())) {
@@ -344,7 +348,8 @@ final class RequestLoop {
             since = loop.nanos();
             registration.ifPresent(added -> added.pause().run());
             running.ifPresentOrElse(
-                    exchange -> Thread.startVirtualThread(() -> endInThread(exchange)), () -> giveBack.accept(socket));
+                    exchange -> Thread.startVirtualThread(() -> endInThread(exchange)),
+                    () -> lender.giveBack().accept(socket));
             running = Optional.empty();
         }
 
@@ -360,7 +365,7 @@ final class RequestLoop {
                 socket.getLock().unlock();
             }
             if (isOpen && !(socket.getSocketBufferHandler().isReadBufferEmpty() && borrow(socket))) {
-                giveBack.accept(socket);
+                lender.giveBack().accept(socket);
             }
         }
 
