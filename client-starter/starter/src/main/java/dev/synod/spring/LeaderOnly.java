@@ -18,7 +18,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * before the context has started, such as in {@code @PostConstruct}, are skipped.
  *
  * <p>On shutdown, the process waits for running calls, at most {@code synod.client.drain-timeout}, and then hands the
- * lead over.
+ * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them.
  *
  * <p>It does not protect what the method writes. Leadership is checked when the method is called; a process that pauses
  * during the call may wake up when another one already leads. {@link Fenced} rejects its late writes.

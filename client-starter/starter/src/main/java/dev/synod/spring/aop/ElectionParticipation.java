@@ -43,6 +43,9 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Null before the context has started, and after it began to stop. */
     private volatile @Nullable FirstAnswer first;
 
+    /** From the hand-over until the next start. The lead is valid a little longer. */
+    private volatile boolean isHandedOver;
+
     private volatile boolean wasStarted;
     private final AtomicBoolean isTooEarly = new AtomicBoolean();
 
@@ -97,6 +100,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     synchronized void begin() {
         var before = open;
+        isHandedOver = false;
         if (candidacy == null) {
             var entered = elections.get().stand(election);
             entered.onGranted(lead -> lead.onLost(() -> lost(lead)));
@@ -136,9 +140,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         return running.awaitEnd(patience);
     }
 
-    /** Leaves the election. Waits for Synod's answer. */
+    /** Tells the calls that still run that their lead is lost, and leaves the election. Waits for Synod's answer. */
     @Override
     public void handOver() {
+        isHandedOver = true;
+        watches.forEach(Watch::ring); // a withdrawal reports no loss
         Candidacy last;
         synchronized (this) {
             last = candidacy;
@@ -199,7 +205,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public Runnable onLost(Lease lease, Runnable action) {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
-        if (!lease.isValid()) {
+        if (isHandedOver || !lease.isValid()) {
             watch.ring();
         }
         return () -> {

@@ -224,6 +224,46 @@ class AnnotationsTest {
     }
 
     @Test
+    void aCallThatOutlastsTheDrainIsInterrupted() {
+        with((reports, advice) -> {
+            lead(advice);
+            var call = CompletableFuture.supplyAsync(reports::interrupted, task -> new Thread(task).start());
+            await(() -> probe.calls.contains("waits"));
+
+            assertThat(advice.elections().end(Duration.ZERO)).containsExactly("reports");
+
+            assertThat(call).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("interrupted");
+        });
+    }
+
+    @Test
+    void aStageThatOutlastsTheDrainIsCancelledBeforeTheHandOver() {
+        with((reports, advice) -> {
+            lead(advice);
+            var unused = reports.laterAsLeader()
+                    .whenComplete((value, e) -> cluster.story.add(e.getCause().getClass().getSimpleName()));
+
+            advice.elections().end(Duration.ZERO);
+
+            await(() -> cluster.story.contains("withdrew from reports"));
+            assertThat(cluster.story).endsWith("LeaseLostException", "withdrew from reports");
+        });
+    }
+
+    @Test
+    void afterARestartNoCallIsCancelledForTheEarlierHandOver() {
+        with((reports, advice) -> {
+            lead(advice);
+            advice.elections().end(Duration.ZERO);
+            await(() -> cluster.story.contains("withdrew from reports"));
+            lead(advice);
+
+            assertThat(reports.laterAsLeader()).isNotDone();
+            probe.later.complete("done");
+        });
+    }
+
+    @Test
     void aFiringRunsOnceAndItsOutcomeIsRecorded() {
         with((reports, advice) -> {
             reports.nightly();
@@ -333,6 +373,11 @@ class AnnotationsTest {
             } catch (InterruptedException e) {
                 return "interrupted";
             }
+        }
+
+        @LeaderOnly(value = "reports", whenLost = WhenLost.CANCEL)
+        public CompletableFuture<String> laterAsLeader() {
+            return probe.later;
         }
 
         @DistributedLock(name = "payout-#{#account}")
