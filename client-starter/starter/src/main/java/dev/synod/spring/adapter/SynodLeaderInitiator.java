@@ -146,7 +146,7 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
     }
 
     /**
-     * The same phase as for {@code @LeaderOnly}: after the schedulers have stopped, and before the web server stops.
+     * The same phase as for {@code @LeaderOnly}: before the web server and the schedulers wait for their work.
      */
     @Override
     public int getPhase() {

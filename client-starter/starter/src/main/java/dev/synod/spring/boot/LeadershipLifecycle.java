@@ -10,13 +10,15 @@ import org.springframework.context.ApplicationListener;
 
 /**
  * Makes this process a candidate when the application is ready, or earlier if it calls a leader's method, and withdraws
- * it on shutdown. The shutdown first waits
- * for running calls of leader-only methods. It comes after the schedulers have stopped and before the web server waits
- * for its requests, so another process can lead early.
+ * it on shutdown. The shutdown first waits for running calls of leader-only methods. It comes before the web server
+ * waits for its requests, so another process can lead early.
  */
 final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationListener<ApplicationReadyEvent> {
 
-    /** Schedulers stop in the default phase, the web server's graceful shutdown begins 1024 below it. */
+    /**
+     * The web server's graceful shutdown begins 1024 below the default phase. Spring's schedulers wait for their tasks
+     * much later, at half the default phase, so scheduled methods may still run here.
+     */
     static final int PHASE = DEFAULT_PHASE - 512;
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLifecycle.class);

@@ -15,7 +15,7 @@ final class ListenerLifecycle extends PhasedLifecycle
         implements Listeners, ApplicationListener<ApplicationReadyEvent> {
 
     /**
-     * The same phase as for {@code @LeaderOnly}: after the schedulers have stopped, and before the web server stops.
+     * The same phase as for {@code @LeaderOnly}: before the web server and the schedulers wait for their work.
      */
     static final int PHASE = DEFAULT_PHASE - 512;
 
