@@ -46,6 +46,7 @@ public final class AbandonedRuns {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
     private static final Duration OLD = Duration.ofHours(1);
     private static final int AT_ONCE = 4;
@@ -127,6 +128,7 @@ public final class AbandonedRuns {
         private final Backoff backoff = new Backoff();
         private @Nullable Thread thread;
         private long sequence;
+        private boolean hasWarned;
 
         @Override
         public void run() {
@@ -137,12 +139,24 @@ public final class AbandonedRuns {
                 }
             } catch (RuntimeException unreachable) {
                 if (reading == this) {
-                    LOG.debug("cannot read {}, trying again in {}", TOPIC, PAUSE, unreachable);
-                    rhythm.timers().after(PAUSE, () -> rhythm.executor().execute(this));
+                    readLater(unreachable);
                 }
             } finally {
                 on(null);
             }
+        }
+
+        private void readLater(RuntimeException failure) {
+            boolean isForbidden =
+                    failure instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
+            if (isForbidden && !hasWarned) {
+                hasWarned = true;
+                LOG.warn("this process may not read the topic {}, so it does not repeat the runs of processes that"
+                        + " have died. Give its caller the right topics:read:{}", TOPIC, TOPIC);
+            }
+            var pause = isForbidden ? PAUSE_IF_FORBIDDEN : PAUSE;
+            LOG.debug("cannot read {}, trying again in {}", TOPIC, pause, failure);
+            rhythm.timers().after(pause, () -> rhythm.executor().execute(this));
         }
 
         /**

@@ -1,7 +1,10 @@
 package dev.synod.spring.boot;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
@@ -19,14 +22,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Is a run that its process left behind run by another, and only where it is one of its jobs, and recent? */
@@ -131,6 +138,23 @@ class TakeOversTest {
         });
     }
 
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void withoutTheRightToReadRunsAProcessWarnsOnceAndAsksEachMinute(CapturedOutput log) {
+        told.isForbidden = true;
+        with(() -> {
+            for (int refusal = 0; refusal < 3; refusal++) {
+                AnnotationsTest.await(() -> timers.tasks.containsKey(Duration.ofMinutes(1)));
+                told.isForbidden = refusal < 2;
+                requireNonNull(timers.tasks.remove(Duration.ofMinutes(1))).run();
+            }
+            told.abandoned("nightly", now);
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+            assertThat(log.getAll()).containsOnlyOnce("topics:read:synod.runs");
+        });
+    }
+
     private void with(Runnable test) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
@@ -150,6 +174,9 @@ class TakeOversTest {
 
         private final AtomicLong nanos = new AtomicLong();
 
+        /** The last task for each delay. */
+        private final Map<Duration, Runnable> tasks = new ConcurrentHashMap<>();
+
         @Override
         public long nanos() {
             return nanos.get();
@@ -157,6 +184,7 @@ class TakeOversTest {
 
         @Override
         public Timer after(Duration delay, Runnable task) {
+            tasks.put(delay, task);
             return () -> {};
         }
     }
@@ -181,6 +209,7 @@ class TakeOversTest {
 
         private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
         private long sequence;
+        private volatile boolean isForbidden;
 
         void abandoned(String job, Instant firing) {
             add("run.abandoned", job, firing, 1);
@@ -208,6 +237,10 @@ class TakeOversTest {
 
         @Override
         public List<Event> after(String topic, long after, Duration wait) {
+            if (isForbidden) {
+                var type = ProblemType.FORBIDDEN;
+                throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
+            }
             try {
                 return Optional.ofNullable(events.poll(50, TimeUnit.MILLISECONDS)).stream()
                         .toList();
