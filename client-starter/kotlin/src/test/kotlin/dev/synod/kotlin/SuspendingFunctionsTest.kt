@@ -11,12 +11,17 @@ import dev.synod.test.SynodTest
 import java.time.Duration
 import java.util.concurrent.TimeUnit
 import kotlinx.coroutines.CompletableDeferred
+import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.Job
+import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.async
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.toList
+import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.Timeout
@@ -83,6 +88,43 @@ class SuspendingFunctionsTest {
         assertThat(ended()).isEqualTo(1)
     }
 
+    /** Spring runs the function in a coroutine of its own, and does not report its end after a cancellation. */
+    @Test
+    fun aCancelledFunctionCleansUpWithoutItsLock() = whileCancelled({ digest.cleansUp(it) }) { caller ->
+        await { caller.isCompleted && isFree("clean") }
+    }
+
+    @Test
+    fun aCallerThatCannotBeCancelledKeepsTheLock() =
+        whileCancelled({ withContext(NonCancellable) { digest.cleansUp(it) } }, ::isStillLocked)
+
+    @Test
+    fun aLockThatTheFunctionAcquiresItselfOutlastsItsCleanUp() = whileCancelled(
+        { gate ->
+            withContext(Dispatchers.IO) {
+                locks.acquire("clean", Duration.ofSeconds(5)).use { withContext(NonCancellable) { digest.work(gate) } }
+            }
+        },
+        ::isStillLocked,
+    )
+
+    private fun isStillLocked(caller: Job) {
+        assertThat(caller.isCompleted).isFalse()
+        assertThat(isFree("clean")).isFalse()
+    }
+
+    /** Cancels the caller when the function has begun, and looks. Then lets the function end. */
+    private fun whileCancelled(call: suspend (CompletableDeferred<String>) -> String, look: (Job) -> Unit) {
+        val gate = CompletableDeferred<String>()
+        digest.hasBegun = false
+        val caller = CoroutineScope(Dispatchers.IO).launch { call(gate) }
+        await { digest.hasBegun }
+        caller.cancel()
+        look(caller)
+        gate.complete("sent")
+        await { caller.isCompleted && isFree("clean") }
+    }
+
     /** Calls the function, and looks when it has begun. Then lets it end. */
     private fun whileSuspended(call: suspend (CompletableDeferred<String>) -> String?, look: () -> Unit) = runBlocking {
         digest.gate = CompletableDeferred()
@@ -113,13 +155,17 @@ class SuspendingFunctionsTest {
         @Volatile open var hasBegun = false
         @Volatile open var gate = CompletableDeferred<String>()
 
-        private suspend fun work(gate: CompletableDeferred<String>): String {
+        open suspend fun work(gate: CompletableDeferred<String>): String {
             hasBegun = true
             return gate.await()
         }
 
         @DistributedLock(name = "digest")
         open suspend fun locked(gate: CompletableDeferred<String>): String = work(gate)
+
+        @DistributedLock(name = "clean")
+        open suspend fun cleansUp(gate: CompletableDeferred<String>): String =
+            withContext(NonCancellable) { work(gate) }
 
         @DistributedLock(name = "flow")
         open fun flow(gate: CompletableDeferred<String>): Flow<String> = flow { emit(work(gate)) }

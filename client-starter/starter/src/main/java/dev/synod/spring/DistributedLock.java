@@ -13,8 +13,14 @@ import org.springframework.core.annotation.AliasFor;
 /**
  * Runs the method while this process holds a lock of the cluster. The lock is acquired before a transaction of the same
  * method begins, and released after that transaction has committed. If the method returns a stage, a future or a
- * publisher, or is a suspending function of Kotlin, the lock is held until that has ended. A parameter of type
- * {@link HeldLock} receives the lock.
+ * publisher, or is a suspending function of Kotlin, the lock is held until that has ended or is cancelled. A parameter
+ * of type {@link HeldLock} receives the lock.
+ *
+ * <p>A cancellation releases the lock without waiting for the method's code. In a suspending function or a
+ * {@code Flow}, blocking code and {@code finally} blocks then go on without the lock, even after {@code cancelAndJoin}
+ * or {@code withTimeout} has returned. So does blocking code in a cancelled {@code Mono} or {@code Flux}. If such code
+ * needs the lock, call the suspending function inside {@code withContext(NonCancellable)}. Or leave the annotation out,
+ * and write {@code locks.acquire(name, wait).use(block)} inside {@code withContext(Dispatchers.IO)}.
  *
  * <p>If the caller has a transaction, the lock is held until that has ended too. Calls inside the method, and later
  * calls in the same transaction, share the lock. They do not wait for their own thread.
