@@ -299,7 +299,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         }
     }
 
-    private static void removeQuietly(Runnable removal) {
+    static void removeQuietly(Runnable removal) {
         try {
             removal.run();
         } catch (RuntimeException e) {

@@ -23,6 +23,9 @@ public final class SessionLocks implements Locks {
     /** The longest time that one request may wait. */
     private static final Duration ONE_WAIT = Duration.ofSeconds(60);
 
+    /** When to release a hold again whose request got no answer. Keep-alives find what is granted even later. */
+    private static final List<Duration> RELEASE_AGAIN = List.of(Duration.ofMillis(100), Duration.ofSeconds(1));
+
     private static final Logger LOG = System.getLogger(SessionLocks.class.getName());
 
     /** The most locks of which the log says that they are in use with another number of permits. */
@@ -246,9 +249,19 @@ public final class SessionLocks implements Locks {
                 if (isQueued || failed instanceof SynodException.UnknownOutcome) {
                     // The hold may exist now or later, but nobody would release it.
                     release().inBackground();
+                    RELEASE_AGAIN.forEach(this::releaseAfter);
                 }
                 throw failed;
             }
+        }
+
+        /** The first release may overtake the request for the hold, above all if this thread was interrupted. */
+        private void releaseAfter(Duration delay) {
+            timers.after(delay, () -> {
+                if (active.isAlive()) {
+                    executor.execute(() -> SessionKeeper.removeQuietly(() -> wanted.release(hold)));
+                }
+            });
         }
 
         /** Whether this answer means that nothing is held and nothing is in the queue. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Is a hold always one of the session that lives now, and is none left that nobody knows of? */
@@ -175,10 +176,26 @@ class SessionLocksTest {
             throw new SynodException.UnknownOutcome("lost");
         });
         assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ZERO)).isInstanceOf(SynodException.class);
-        timers.run();
+        timers.advance(Duration.ofSeconds(2));
         client.held.addAll(client.wanted);
 
-        timers.advance(Duration.ofSeconds(4));
+        timers.advance(Duration.ofSeconds(2));
+
+        assertThat(client.held).isEmpty();
+    }
+
+    /** As after an interruption: the request is still on its way. The first keep-alive is due after 3.3 s. */
+    @ParameterizedTest
+    @CsvSource({"0, 100", "500, 500"})
+    void aGrantThatItsReleaseHasOvertakenIsReleasedSoon(long grantedAfter, long releasedWithin) {
+        client.holds.add(() -> {
+            throw new SynodException.UnknownOutcome("interrupted");
+        });
+        assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ZERO)).isInstanceOf(SynodException.class);
+        timers.advance(Duration.ofMillis(grantedAfter));
+        client.held.addAll(client.wanted);
+
+        timers.advance(Duration.ofMillis(releasedWithin));
 
         assertThat(client.held).isEmpty();
     }
