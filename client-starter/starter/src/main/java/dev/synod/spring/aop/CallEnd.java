@@ -199,6 +199,13 @@ public final class CallEnd {
         return false;
     }
 
+    /** The result, or a copy of it if it is a {@code minimalCompletionStage()}, which nobody can complete. */
+    Object completable(Object result) {
+        return result instanceof CompletableFuture<?> future && type.isAssignableFrom(CompletableFuture.class)
+                ? future.toCompletableFuture()
+                : result;
+    }
+
     /**
      * Calls {@code over} once when the work is over, with its value or its failure. Returns what the caller gets: a
      * dependent stage if the method's type allows it, so that the caller continues after {@code over}.

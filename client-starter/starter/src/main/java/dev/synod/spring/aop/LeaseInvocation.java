@@ -55,7 +55,7 @@ record LeaseInvocation(
             var value = proceed(invocation, lease);
             if (value != null && end.continuesAfter(value)) {
                 handedOn = true;
-                return keptUntilOver(value, lease, inner);
+                return keptUntilOver(whenLost == WhenLost.CANCEL ? end.completable(value) : value, lease, inner);
             }
             result = inner.result();
             return value;

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -155,6 +156,16 @@ class AnnotationsTest {
             cluster.holdOf("later").lose();
             assertThatThrownBy(stage::join).hasCauseInstanceOf(LeaseLostException.class);
             assertThat(cluster.story).contains("released later");
+        });
+    }
+
+    @Test
+    void aMinimalStageFailsForItsCallerWhenItsLockIsLost() {
+        with((reports, advice) -> {
+            var stage = reports.minimal().toCompletableFuture();
+            cluster.holdOf("minimal").lose();
+            assertThatThrownBy(() -> stage.getNow("not done")).hasCauseInstanceOf(LeaseLostException.class);
+            assertThat(cluster.story).contains("released minimal");
         });
     }
 
@@ -396,6 +407,11 @@ class AnnotationsTest {
         @DistributedLock(name = "later", whenLost = WhenLost.CANCEL)
         public CompletableFuture<String> later() {
             return probe.later;
+        }
+
+        @DistributedLock(name = "minimal", whenLost = WhenLost.CANCEL)
+        public CompletionStage<String> minimal() {
+            return probe.later.minimalCompletionStage();
         }
 
         @DistributedLock(name = "stream", whenLost = WhenLost.CANCEL)
