@@ -92,7 +92,16 @@ class MultiHoldController {
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
     Deferred<Result<Result.Done>> release(@PathVariable String hold, HttpServletRequest request) {
-        requireRight(hold, Operation.ACQUIRE_LOCKS, request);
+        if (Caller.of(request).mayAll(Operation.ACQUIRE_LOCKS, "")) {
+            return releaseAll(hold, request);
+        }
+        return Deferred.blocking(() -> {
+            requireRight(hold, Operation.ACQUIRE_LOCKS, request);
+            return releaseAll(hold, request).await();
+        });
+    }
+
+    private Deferred<Result<Result.Done>> releaseAll(String hold, HttpServletRequest request) {
         return locks.releaseAll(hold, ApiParameter.FENCING_TOKEN.in(request), contexts.knowing(request));
     }
 
@@ -112,7 +121,7 @@ class MultiHoldController {
 
     /**
      * Refuses a caller that lacks the right to one of the hold's locks. A caller with the right to all locks needs no
-     * request to the node; without a callers file, every caller has it.
+     * request to the node; without a callers file, every caller has it. For others, this waits for the node.
      */
     private void requireRight(String hold, Operation operation, HttpServletRequest request) {
         var caller = Caller.of(request);

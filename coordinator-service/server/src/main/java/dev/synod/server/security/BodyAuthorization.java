@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpInputMessage;
@@ -50,13 +51,16 @@ final class BodyAuthorization extends RequestBodyAdviceAdapter {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // Spring passes the JSON value null, and then refuses it or takes it for no body
     public Object afterBodyRead(
-            Object body,
+            @Nullable Object body,
             HttpInputMessage message,
             MethodParameter parameter,
             Type type,
             Class<? extends HttpMessageConverter<?>> converter) {
-        authorize(request, body);
+        if (body != null) {
+            authorize(request, body);
+        }
         return body;
     }
 

@@ -206,18 +206,43 @@ class SecuredRequestsTest {
     }
 
     /** TLS reads both from the socket at once, but has room to decrypt only the first. */
-    @Test
-    void answersALargeRequestThatArrivesWithASmallOne() throws IOException {
-        for (int time = 0; time < 2; time++) { // first in a thread, then on the loop
-            wire.gather();
-            client.send(request("GET " + lock, TOKEN + pad(300), ""));
-            client.send(request("POST /v1/topics/shop/events", TOKEN, event(session, 16_150)));
-            wire.sendAll();
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Synod-After: 1\r\n"}) // on the loop, and in a thread
+    void answersALargeRequestThatArrivesWithASmallOne(String header) throws IOException {
+        onTheLoop(request("GET " + lock, TOKEN, ""), 200);
 
-            assertThat(client.answer()).contains(" 200 ");
-            assertThat(client.answer()).contains(" 201 ");
-            onTheLoop(request("GET " + lock, TOKEN, ""), 200);
+        wire.gather();
+        client.send(request("GET " + lock, TOKEN + header + pad(300), ""));
+        client.send(request("POST /v1/topics/shop/events", TOKEN, event(session, 16_100)));
+        wire.sendAll();
+
+        assertThat(client.answer()).contains(" 200 ");
+        assertThat(client.answer()).contains(" 201 ");
+    }
+
+    /** Only the cluster knows which locks such a hold has, and the loop must not wait for that. */
+    @Test
+    void checksTheRightsToAHoldOfSeveralLocksInAThread() {
+        String hold = "/v1/holds/" + Http.unique("shop");
+        String locks = "{\"session\":\"" + session + "\",\"locks\":[{\"lock\":\"shop-a\"},{\"lock\":\"shop-b\"}]}";
+        for (int time = 0; time < 3; time++) { // once in a second, a request gets a thread anyway
+            onTheLoop(request("PUT " + hold + time, TOKEN, locks), 200);
+
+            assertThat(client.ask(request("DELETE " + hold + time, TOKEN, ""))).contains(" 204 ");
         }
+    }
+
+    @Test
+    void refusesABodyThatIsNull() {
+        assertThat(client.ask(request("PUT " + lock + "/holds/a", TOKEN, "null"))).contains(" 400 ");
+    }
+
+    @Test
+    void leavesALongHeaderToTomcatWhichHasTheLimit() {
+        onTheLoop(request("GET " + lock, TOKEN, ""), 200);
+
+        assertThat(client.ask(request("GET " + lock, TOKEN + pad(3_000), ""))).contains(" 200 ");
+        assertThat(coordinator.lastThread().isVirtual()).isTrue();
     }
 
     /** A connection begins in a thread, and once in a second a thread reads the callers file. So it asks again. */

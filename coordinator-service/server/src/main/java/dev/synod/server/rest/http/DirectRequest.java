@@ -138,6 +138,12 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     }
 
+    /** With TLS, a socket's buffer also has room for requests to which Tomcat must apply its limits. */
+    boolean isSmall() {
+        int target = path.length() + (query == null ? 0 : query.length());
+        return Math.max(target + header.length(), body.length) <= WatchedProtocol.SOCKET_BUFFER;
+    }
+
     RequestPriority priority() {
         return priority;
     }

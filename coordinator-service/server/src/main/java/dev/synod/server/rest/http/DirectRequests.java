@@ -138,7 +138,7 @@ public final class DirectRequests {
     private static boolean isOrdinary(DirectRequest request, Endpoint endpoint) {
         var accept = request.getHeader("Accept");
         boolean hasBody = request.body().length > 0;
-        return request.body().length <= WatchedProtocol.SOCKET_BUFFER // TLS enlarges the buffer
+        return request.isSmall()
                 && (accept == null || accept.equals(ANYTHING) || accept.equals(MediaTypes.JSON))
                 && endpoint.body().map(needed -> needed == hasBody).orElse(true)
                 && (!hasBody || MediaTypes.JSON.equals(request.getHeader("Content-Type")));
