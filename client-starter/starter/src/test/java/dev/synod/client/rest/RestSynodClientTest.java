@@ -205,7 +205,7 @@ class RestSynodClientTest {
         assertThatThrownBy(() -> client(Duration.ofMillis(100)).release("ledger", "h"))
                 .isInstanceOf(SynodException.UnknownOutcome.class)
                 .hasMessageContaining("http://127.0.0.1:")
-                .hasMessageContaining("status 404")
+                .hasMessageContaining("answered 404")
                 .hasMessageContaining("proxy")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(() -> client(Duration.ofMillis(100)).isCurrent("ledger", 7))
