@@ -370,7 +370,7 @@ final class SnapshotService {
         if (consensus.isPresiding() || !isNeeded(part.through())) {
             return;
         }
-        if (unstored.filter(waiting -> part.size() < waiting.bytes().length / 4 * 3).isPresent()) {
+        if (unstored.filter(waiting -> part.size() < waiting.bytes().length * 3L / 4).isPresent()) {
             unstored = Optional.empty(); // the state has shrunk, so the disk may have room for this one
             noRoomAt = Optional.empty();
             busy = false;

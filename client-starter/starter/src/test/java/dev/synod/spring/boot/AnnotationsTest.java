@@ -18,6 +18,7 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -252,7 +253,8 @@ class AnnotationsTest {
         with((reports, advice) -> {
             lead(advice);
             var unused = reports.laterAsLeader()
-                    .whenComplete((value, e) -> cluster.story.add(e.getCause().getClass().getSimpleName()));
+                    .whenComplete((value, e) -> cluster.story.add(
+                            Objects.requireNonNull(e.getCause()).getClass().getSimpleName()));
 
             advice.elections().end(Duration.ZERO);
 
