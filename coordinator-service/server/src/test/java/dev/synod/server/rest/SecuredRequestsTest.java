@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.tls.Authority;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.pkitesting.X509Bundle;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -230,6 +231,21 @@ class SecuredRequestsTest {
 
             assertThat(client.ask(request("DELETE " + hold + time, TOKEN, ""))).contains(" 204 ");
         }
+    }
+
+    /** It asks the node twice, first for the session's caller. Still it waits for no change, so it keeps its place. */
+    @Test
+    void measuresTheTimeOfEachKeepAlive(@Autowired MeterRegistry registry) {
+        String keepAlive = request("POST /v1/sessions/" + session + "/keep-alive", TOKEN, "");
+        onTheLoop(keepAlive, 200);
+        var timer = registry.get("synod.http.request").tag("endpoint", "/v1/sessions/{session}/keep-alive").timer();
+        long before = timer.count();
+
+        for (int time = 0; time < 20; time++) {
+            assertThat(client.ask(keepAlive)).contains(" 200 ");
+        }
+
+        Eventually.await("all are measured", () -> timer.count() >= before + 20);
     }
 
     @Test

@@ -224,8 +224,9 @@ public final class DirectRequests {
                     break;
                 }
                 left = attempt(step.next()::get);
-                if (left instanceof Deferred.Step<?> next && !next.answer().isDone()) {
-                    connection.startWaiting(); // the node has answered, so this is a wait for a change
+                // The node has answered, so this is a wait for a change. But a keep-alive may ask it twice.
+                if (left instanceof Deferred.Step<?> next && !next.answer().isDone() && !isKeeping()) {
+                    connection.startWaiting();
                 }
             }
             return Optional.empty();
