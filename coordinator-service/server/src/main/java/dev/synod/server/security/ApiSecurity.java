@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.tomcat.util.net.SSLSupport;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration;
 import org.springframework.boot.ssl.SslBundles;
@@ -54,8 +55,6 @@ class ApiSecurity {
     /** The OpenAPI document is public. */
     private static final String PAGE = "/v1/openapi.json";
 
-    static final String CERTIFICATE_CHAIN = "jakarta.servlet.request.X509Certificate";
-
     @Bean
     CallersFile callersFile(Environment environment) {
         return CallersFile.open(Path.of(environment.getRequiredProperty(ApiSecurityConfiguration.FILE)));
@@ -88,7 +87,7 @@ class ApiSecurity {
         var unknown = new UnauthenticatedEntryPoint(mapper);
         var certificates = new X509AuthenticationFilter();
         certificates.setPrincipalExtractor(certificate -> certificate);
-        certificates.setAuthenticationDetailsSource(request -> request.getAttribute(CERTIFICATE_CHAIN));
+        certificates.setAuthenticationDetailsSource(request -> request.getAttribute(SSLSupport.CERTIFICATE_KEY));
         certificates.setAuthenticationManager(recognizer);
         // By default, each request would leave an HTTP session in memory for half an hour.
         certificates.setSecurityContextRepository(new RequestAttributeSecurityContextRepository());

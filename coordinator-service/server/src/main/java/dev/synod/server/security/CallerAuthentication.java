@@ -27,6 +27,7 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
+import org.springframework.util.StringUtils;
 
 /** Finds the caller by a bearer token, a JWT, or a client certificate. */
 final class CallerAuthentication implements AuthenticationManager {
@@ -71,7 +72,10 @@ final class CallerAuthentication implements AuthenticationManager {
     Optional<Authentication> authenticateAtOnce(String secret) {
         var hash = TokenHash.shown(secret);
         return isJwt(secret)
-                ? verified.find(hash, Instant.now()).flatMap(token -> knownAtOnce(bearing(hash, Optional.of(token))))
+                ? verified.find(hash, Instant.now())
+                        .map(token -> bearing(hash, Optional.of(token)))
+                        .filter(proofs -> proofs.isValid().test(Instant.now()))
+                        .flatMap(this::knownAtOnce)
                 : knownAtOnce(bearing(hash, Optional.empty()));
     }
 
@@ -81,10 +85,9 @@ final class CallerAuthentication implements AuthenticationManager {
     }
 
     private Optional<Authentication> knownAtOnce(Proofs proofs) {
-        var now = Instant.now();
         return file.recent()
-                .filter(callers -> proofs.isValid().test(now))
-                .flatMap(callers -> callers.authenticate(proofs.credentials(), now) instanceof CallerLookup.Known known
+                .map(callers -> callers.authenticate(proofs.credentials(), Instant.now()))
+                .flatMap(found -> found instanceof CallerLookup.Known known
                         ? Optional.of(authenticated(known.caller(), proofs))
                         : Optional.empty());
     }
@@ -130,8 +133,7 @@ final class CallerAuthentication implements AuthenticationManager {
     }
 
     private static boolean isJwt(String secret) {
-        int second = secret.indexOf('.', secret.indexOf('.') + 1);
-        return second >= 0 && secret.indexOf('.', second + 1) < 0;
+        return StringUtils.countOccurrencesOf(secret, ".") == 2;
     }
 
     private static Proofs bearing(TokenHash hash, Optional<Claims> token) {

@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import org.apache.tomcat.util.net.SSLSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
@@ -64,7 +65,7 @@ public final class DirectAuthorization implements DirectFilter {
         if (token != null) {
             return callers.authenticateAtOnce(token);
         }
-        return request.getAttribute(ApiSecurity.CERTIFICATE_CHAIN) instanceof X509Certificate[] chain
+        return request.getAttribute(SSLSupport.CERTIFICATE_KEY) instanceof X509Certificate[] chain
                 ? callers.authenticateAtOnce(List.of(chain))
                 : Optional.empty();
     }
