@@ -1,6 +1,5 @@
 package dev.synod.server.security;
 
-import ch.qos.logback.core.AsyncAppenderBase;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.encoder.EchoEncoder;
 import ch.qos.logback.core.recovery.RecoveryListener;
@@ -13,8 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +35,11 @@ final class AuditFile implements AutoCloseable {
 
     private static final int QUEUE = 8_192;
 
-    /** So many threads may add a line at the same time, and each finds room. */
-    private static final int SPARE = 512;
+    /** The writer rests after it has written. Waking it for each line would cost more than writing the line. */
+    private static final Duration REST = Duration.ofMillis(10);
+
+    /** So many characters are written at once. A file can become larger than its limit by that much. */
+    private static final int BATCH = 4_096;
 
     /** So many files make up the whole size: the newest, the one that it replaces at the moment, and older ones. */
     private static final int FILES = 10;
@@ -42,7 +49,9 @@ final class AuditFile implements AutoCloseable {
     private final Path file;
     private final StrangerBudget strangers;
     private final ContextBase context = new ContextBase();
-    private final AsyncAppenderBase<String> queue = new AsyncAppenderBase<>();
+    private final CountingAppender written = new CountingAppender();
+    private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(QUEUE);
+    private final Thread writer = Thread.ofPlatform().name("synod-audit").daemon().unstarted(this::writeUntilClosed);
     private final AtomicLong lost = new AtomicLong();
     private final AtomicLong reported = new AtomicLong(System.nanoTime() - REPORT_EVERY);
 
@@ -54,7 +63,6 @@ final class AuditFile implements AutoCloseable {
         this.file = file;
         strangers = new StrangerBudget(settings, System::nanoTime);
         context.setName("audit");
-        var written = new CountingAppender();
         written.setContext(context);
         written.setFile(file.toString());
         written.setEncoder(start(new EchoEncoder<>()));
@@ -67,11 +75,7 @@ final class AuditFile implements AutoCloseable {
         rolling.keep(settings.size().toBytes() / FILES * (FILES - 2), (int) Math.max(1, settings.age().toDays()));
         written.setRollingPolicy(rolling);
         written.start();
-        queue.setContext(context);
-        queue.setQueueSize(QUEUE);
-        queue.setNeverBlock(true);
-        queue.addAppender(written);
-        queue.start();
+        writer.start();
         if (!written.isStarted()) {
             LOG.error("audit log cannot be written file={}", file);
         }
@@ -94,21 +98,47 @@ final class AuditFile implements AutoCloseable {
         if (strangers.take(line.length())) {
             add(line);
         } else {
-            lose();
+            lose(1);
         }
     }
 
     private void add(String line) {
-        if (queue.getRemainingCapacity() < SPARE) {
-            lose();
-        } else {
-            queue.doAppend(line);
+        if (!waiting.offer(line)) {
+            lose(1);
         }
     }
 
-    /** Counts a line that is not written. */
-    private void lose() {
-        long total = lost.incrementAndGet();
+    private void writeUntilClosed() {
+        try {
+            while (true) {
+                writeFrom(waiting.take());
+                Thread.sleep(REST);
+            }
+        } catch (InterruptedException closed) {
+            writeFrom(waiting.poll());
+            written.stop();
+        }
+    }
+
+    /** Writes this line, and all that wait. */
+    private void writeFrom(@Nullable String first) {
+        var batch = new ArrayList<String>();
+        int length = 0;
+        for (var line = first; line != null; ) {
+            batch.add(line);
+            length += line.length();
+            line = waiting.poll();
+            if (line == null || length >= BATCH) {
+                written.appendAll(batch);
+                batch.clear();
+                length = 0;
+            }
+        }
+    }
+
+    /** Counts lines that are not written. */
+    private void lose(int lines) {
+        long total = lost.addAndGet(lines);
         long last = reported.get();
         long now = System.nanoTime();
         if (now - last >= REPORT_EVERY && reported.compareAndSet(last, now)) {
@@ -124,7 +154,12 @@ final class AuditFile implements AutoCloseable {
     /** Writes the waiting lines, for up to a second. */
     @Override
     public void close() {
-        queue.stop();
+        writer.interrupt();
+        try {
+            writer.join(Duration.ofSeconds(1));
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
         context.stop();
     }
 
@@ -150,7 +185,7 @@ final class AuditFile implements AutoCloseable {
         private void deleteOld() {
             var remover = getTimeBasedFileNamingAndTriggeringPolicy().getArchiveRemover();
             var deleted = remover.cleanAsynchronously(Instant.now());
-            boolean isInterrupted = false; // Logback interrupts its writer when it stops, and then writes the rest
+            boolean isInterrupted = false; // by close, after which the writer writes the rest
             do {
                 try {
                     deleted.get();
@@ -190,11 +225,10 @@ final class AuditFile implements AutoCloseable {
             }
         }
 
-        @Override
-        public void doAppend(String line) {
-            super.doAppend(line);
+        void appendAll(List<String> lines) {
+            doAppend(String.join(System.lineSeparator(), lines));
             if (isFailing || !isStarted()) {
-                lose();
+                lose(lines.size());
             }
         }
     }

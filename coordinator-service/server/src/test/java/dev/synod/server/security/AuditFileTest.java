@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,17 @@ class AuditFileTest {
         }
 
         assertThat(Files.readAllLines(path)).containsExactly("a", "ä");
+    }
+
+    @Test
+    void writesManyLinesWholeAndInOrder() throws IOException {
+        var path = directory.resolve("audit.jsonl");
+        var lines = IntStream.range(0, 3_000).mapToObj(number -> "line " + number).toList();
+        try (var file = open(path, DataSize.ofMegabytes(1))) {
+            lines.forEach(file::write);
+        }
+
+        assertThat(Files.readAllLines(path)).isEqualTo(lines);
     }
 
     @Test
