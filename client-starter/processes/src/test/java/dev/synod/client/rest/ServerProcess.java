@@ -35,6 +35,12 @@ public final class ServerProcess implements AutoCloseable {
         this(directory, URI.create("http://127.0.0.1:" + port), URI.create("http://127.0.0.1:" + port), List.of());
     }
 
+    /** One with these settings on its command line. */
+    public static ServerProcess with(Path directory, List<String> settings) {
+        var address = URI.create("http://127.0.0.1:" + Ports.free());
+        return new ServerProcess(directory, address, address, settings);
+    }
+
     /** One that speaks TLS, and so has its health on a port of its own. */
     public static ServerProcess speakingTls(Path directory, List<String> settings) {
         int health = Ports.free();
