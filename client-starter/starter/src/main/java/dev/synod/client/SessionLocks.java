@@ -246,7 +246,9 @@ public final class SessionLocks implements Locks {
                 if (isRefusal(failed)) {
                     return Optional.empty();
                 }
-                if (isQueued || failed instanceof SynodException.UnknownOutcome) {
+                boolean isForbidden =
+                        failed instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
+                if ((isQueued && !isForbidden) || failed instanceof SynodException.UnknownOutcome) {
                     // The hold may exist now or later, but nobody would release it.
                     release().inBackground();
                     RELEASE_AGAIN.forEach(this::releaseAfter);

@@ -200,6 +200,20 @@ class SessionLocksTest {
         assertThat(client.held).isEmpty();
     }
 
+    /** The release would be forbidden too, and be repeated until the session ends. */
+    @Test
+    void aLongWaitThatIsForbiddenIsNotReleased() {
+        client.holds.add(() -> {
+            throw ScriptedClient.refused(ProblemType.FORBIDDEN);
+        });
+        assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ofMinutes(5)))
+                .isInstanceOf(SynodException.Refused.class);
+
+        timers.advance(Duration.ofSeconds(2));
+
+        assertThat(client.asked).noneMatch(request -> request.startsWith("release"));
+    }
+
     @Test
     void aKeepAliveReleasesNoHoldThatIsHeldOrAskedForOrAnothersInThisSession() {
         client.held.add(new Session.HeldLock("till", "named-by-the-application"));
