@@ -199,11 +199,39 @@ public final class CallEnd {
         return false;
     }
 
-    /** The result, or a copy of it if it is a {@code minimalCompletionStage()}, which nobody can complete. */
+    /** Whether the method's type is a stage that is no future, and that no future can replace. */
+    boolean isStageWithoutFuture() {
+        return returned == ReturnKind.STAGE && type != CompletionStage.class && !Future.class.isAssignableFrom(type);
+    }
+
+    /**
+     * The result, or a future for it if nobody can cancel it: a {@code minimalCompletionStage()}, or a stage that is no
+     * future.
+     */
     Object completable(Object result) {
-        return result instanceof CompletableFuture<?> future && type.isAssignableFrom(CompletableFuture.class)
-                ? future.toCompletableFuture()
+        boolean hasOwnCancel = result instanceof Future<?> && !(result instanceof CompletableFuture<?>);
+        return result instanceof CompletionStage<?> stage
+                        && !hasOwnCancel
+                        && type.isAssignableFrom(CompletableFuture.class)
+                ? futureOf(stage)
                 : result;
+    }
+
+    /** Prefers the stage's own future, through which its work may learn of a cancellation. */
+    private static <T> CompletableFuture<T> futureOf(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture();
+        } catch (UnsupportedOperationException hasNone) {
+            var copy = new CompletableFuture<T>();
+            stage.whenComplete((value, failure) -> {
+                if (failure == null) {
+                    copy.complete(value);
+                } else {
+                    copy.completeExceptionally(failure);
+                }
+            });
+            return copy;
+        }
     }
 
     /**

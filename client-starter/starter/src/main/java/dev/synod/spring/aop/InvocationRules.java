@@ -28,6 +28,13 @@ record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, 
                     "has whenLost = CANCEL, but returns nothing that can be cancelled",
                     "Return a CompletionStage, a Mono or a Flux, or set whenLost = INTERRUPT.");
         }
+        if (whenLost == WhenLost.CANCEL && end.isStageWithoutFuture()) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has whenLost = CANCEL, but returns " + method.getReturnType().getSimpleName()
+                            + ", which is no Future and cannot be cancelled",
+                    "Declare CompletionStage as its return type.");
+        }
         if (whenLost == WhenLost.INTERRUPT && !end.isOnReturn()) {
             throw new MisusedAnnotationException(
                     method,

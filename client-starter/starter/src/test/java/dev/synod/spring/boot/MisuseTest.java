@@ -17,6 +17,7 @@ import jakarta.annotation.PreDestroy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -75,6 +76,7 @@ class MisuseTest {
                 of(NoLimit.class, NoLimit::new, "has limit = 0"),
                 of(UnnamedLimit.class, UnnamedLimit::new, "has an annotation without a name"),
                 of(NothingToCancel.class, NothingToCancel::new, "whenLost = CANCEL"),
+                of(OwnStage.class, OwnStage::new, "has whenLost = CANCEL, but returns Stage, which is no Future"),
                 of(Unscheduled.class, Unscheduled::new, "with no @Scheduled"),
                 of(Delayed.class, Delayed::new, "fixedDelay"),
                 of(FencedByNothing.class, FencedByNothing::new, "is @Fenced, but nothing checks its token"),
@@ -269,6 +271,15 @@ class MisuseTest {
     static class NothingToCancel {
         @DistributedLock(name = "payout", whenLost = WhenLost.CANCEL)
         public void run() {}
+    }
+
+    static class OwnStage {
+        interface Stage extends CompletionStage<String> {}
+
+        @DistributedLock(name = "payout", whenLost = WhenLost.CANCEL)
+        public Stage run(Stage work) {
+            return work;
+        }
     }
 
     static class Unscheduled {
