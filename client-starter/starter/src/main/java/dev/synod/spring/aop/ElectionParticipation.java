@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionParticipation.class);
+
+    /** Half of the time that {@link DrainedLead#handOverAll} waits for a hand-over. */
+    private static final Duration LONGEST_RINGING = Duration.ofSeconds(1);
 
     private final String election;
     private final Supplier<Elections> elections;
@@ -144,13 +149,34 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     @Override
     public void handOver() {
         isHandedOver = true;
-        watches.forEach(Watch::ring); // a withdrawal reports no loss
+        ringAll(); // a withdrawal reports no loss
         Candidacy last;
         synchronized (this) {
             last = candidacy;
         }
         if (last != null) {
             last.withdraw();
+        }
+    }
+
+    /**
+     * Uses several threads, since a cancelled stage runs the application's dependent stages. If those are slow, the
+     * other calls must still be told, and the lead must still be handed over.
+     */
+    private void ringAll() {
+        var threads = Executors.newCachedThreadPool(task -> {
+            var daemon = new Thread(task, "synod-lead-lost-" + election);
+            daemon.setDaemon(true);
+            return daemon;
+        });
+        watches.forEach(watch -> threads.execute(watch::ring));
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(LONGEST_RINGING.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.debug("handing over the lead of {} while callers still handle their cancellation", election);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

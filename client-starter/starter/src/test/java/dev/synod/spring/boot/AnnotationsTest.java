@@ -263,6 +263,27 @@ class AnnotationsTest {
         });
     }
 
+    /** The dependent stages of a cancelled one are the application's code, and may take any time. */
+    @Test
+    void aCallerThatIsSlowAfterItsCancellationDoesNotKeepOtherCallsRunning() {
+        with((reports, advice) -> {
+            lead(advice);
+            var told = new CountDownLatch(2);
+            var goOn = new CompletableFuture<Boolean>().completeOnTimeout(true, 60, TimeUnit.SECONDS);
+            for (int call = 0; call < 2; call++) {
+                var unused = reports.neverAsLeader().whenComplete((value, e) -> {
+                    told.countDown();
+                    goOn.join();
+                });
+            }
+
+            advice.elections().end(Duration.ZERO);
+
+            await(() -> told.getCount() == 0 && cluster.story.contains("withdrew from reports"));
+            goOn.complete(true);
+        });
+    }
+
     @Test
     void afterARestartNoCallIsCancelledForTheEarlierHandOver() {
         with((reports, advice) -> {
@@ -391,6 +412,11 @@ class AnnotationsTest {
         @LeaderOnly(value = "reports", whenLost = WhenLost.CANCEL)
         public CompletableFuture<String> laterAsLeader() {
             return probe.later;
+        }
+
+        @LeaderOnly(value = "reports", whenLost = WhenLost.CANCEL)
+        public CompletableFuture<String> neverAsLeader() {
+            return new CompletableFuture<>();
         }
 
         @DistributedLock(name = "payout-#{#account}")
