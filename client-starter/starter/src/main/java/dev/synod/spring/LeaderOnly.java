@@ -18,7 +18,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * before the context has started, such as in {@code @PostConstruct}, are skipped.
  *
  * <p>On shutdown, the process waits for running calls, at most {@code synod.client.drain-timeout}, and then hands the
- * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them.
+ * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them. The
+ * hand-over is a release, so actions of {@code Leadership.onLost} do not run.
  *
  * <p>It does not protect what the method writes. Leadership is checked when the method is called; a process that pauses
  * during the call may wake up when another one already leads. {@link Fenced} rejects its late writes.
