@@ -6,6 +6,9 @@ public enum WhenLost {
     FENCE_ONLY,
     /** The thread of the call is interrupted. */
     INTERRUPT,
-    /** The stage or publisher that the call has returned is cancelled. */
+    /**
+     * The stage or publisher that the call has returned is cancelled. If a leader's method also has a lock, only the
+     * caller's stage fails: the method's own stage goes on, and keeps the lock until it is complete.
+     */
     CANCEL
 }
