@@ -42,6 +42,7 @@ public final class AdmissionValve extends ValveBase {
                 Objects.requireNonNullElse(request.getMethod(), ""),
                 Objects.requireNonNullElse(request.getRequestURI(), ""),
                 Objects.requireNonNullElse(request.getQueryString(), ""));
+        processor.beginRequest();
         var connection = processor.connection();
         boolean isAdmitted = processor.isSending()
                 ? admission.enterLarge(connection, processor.bodyBytes())

@@ -6,6 +6,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SecureNioChannel;
@@ -30,6 +31,9 @@ final class ServedConnection implements ClientConnection {
 
     /** After this time, a client that still keeps a thread waiting is slow. */
     private static final Duration USUAL_TIME = Duration.ofSeconds(1);
+
+    /** The pause between two requests that arrive together. */
+    private static final Duration TURN = Duration.ofNanos(100_000);
 
     private final Supplier<@Nullable SocketWrapperBase<?>> current;
     private @Nullable ClientPlaces places;
@@ -62,6 +66,16 @@ final class ServedConnection implements ClientConnection {
         }
         places = next;
         return true;
+    }
+
+    /**
+     * Called between two requests of a connection. Nothing interrupts a virtual thread that always has something to
+     * read. So a few clients that send many requests at once would have all processors for themselves.
+     *
+     * <p>{@link Thread#yield} is not enough: the threads that yield then take turns, and new ones still wait.
+     */
+    static void letOthersRun() {
+        LockSupport.parkNanos(TURN.toNanos());
     }
 
     /** Sets the thread that {@link #disconnect} interrupts; none while an event loop serves the request. */

@@ -96,9 +96,21 @@ public final class WatchedProtocol extends Http11NioProtocol {
 
         private final ServedConnection connection = new ServedConnection(this::getSocketWrapper);
 
+        /** Whether the current thread has served a request already. */
+        private boolean hasServed;
+
         private WatchedProcessor(AbstractHttp11Protocol<?> protocol, Adapter adapter) {
             super(protocol, adapter);
             getRequest().setNote(NOTE, this);
+        }
+
+        /** Called before each request takes its place. */
+        void beginRequest() {
+            if (hasServed) {
+                connection.leave();
+                ServedConnection.letOthersRun();
+            }
+            hasServed = true;
         }
 
         ServedConnection connection() {
@@ -108,6 +120,7 @@ public final class WatchedProtocol extends Http11NioProtocol {
         @Override
         public SocketState service(SocketWrapperBase<?> socket) throws IOException {
             connection.servedBy(Optional.of(Thread.currentThread()));
+            hasServed = false;
             try {
                 return super.service(socket);
             } finally {
