@@ -248,6 +248,13 @@ class SecuredRequestsTest {
         Eventually.await("all are measured", () -> timer.count() >= before + 20);
     }
 
+    /** So a flood of handshakes keeps no request waiting, and a request that waits stops no handshake. */
+    @Test
+    void aHandshakeHasAThreadOfItsOwnWhichServesNoRequest() {
+        assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName).contains("synod-tls");
+        assertThat(coordinator.lastThread().isVirtual()).as("the first request of this connection").isTrue();
+    }
+
     @Test
     void refusesABodyThatIsNull() {
         assertThat(client.ask(request("PUT " + lock + "/holds/a", TOKEN, "null"))).contains(" 400 ");

@@ -89,6 +89,9 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         if (event != SocketEvent.OPEN_READ) {
             return tomcat.process(socket, event);
         }
+        if (Handshakes.ownsThisThread()) {
+            return endpoint.readInThread(socket) ? SocketState.LONG : SocketState.CLOSED;
+        }
         boolean hasBegun = socket.getCurrentProcessor() != null;
         if (!hasBegun && socket instanceof NioSocketWrapper nio) {
             var next = refusedBodies.has(nio) ? dropBody(nio) : next(nio, hasReturned);
@@ -247,6 +250,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 boolean isFrequent = direct.get().orElseThrow().isDeferred(call.get());
                 return isFrequent && loop().borrow(socket) ? Next.SENDING : awaitNext(socket);
             }
+            ServedConnection.letOthersRun();
         }
     }
 

@@ -32,6 +32,8 @@ final class LimitedEndpoint extends NioEndpoint {
     /** The first 8 bytes of an IPv6 address are the network, in which one client can have any address. */
     private static final int NETWORK_BYTES = 8;
 
+    private final Handshakes handshakes = new Handshakes();
+
     private record Idle(SocketWrapperBase<NioChannel> socket, Object network, long closesAt) {}
 
     private record Ranked(Idle idle, int rank) {}
@@ -47,6 +49,12 @@ final class LimitedEndpoint extends NioEndpoint {
 
     @Override
     public boolean processSocket(SocketWrapperBase<NioChannel> socket, SocketEvent event, boolean dispatch) {
+        boolean isReady = event == SocketEvent.OPEN_READ || event == SocketEvent.OPEN_WRITE;
+        if (dispatch && isReady && !socket.getSocket().isHandshakeComplete()) {
+            // These connections are not idle, so they could not be closed to make room.
+            handshakes.add(() -> super.processSocket(socket, event, false), socket::close, getMaxConnections() / 2);
+            return true;
+        }
         boolean isHandled = dispatch
                 && event == SocketEvent.OPEN_READ
                 && getHandler() instanceof IncompleteRequests requests
