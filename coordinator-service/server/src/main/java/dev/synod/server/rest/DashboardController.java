@@ -20,7 +20,7 @@ import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Serves the dashboard: files that a browser runs. They contain nothing secret; the browser reads everything else from
- * the API, with the rights of its user. This class stores nothing, since most instances never show their dashboard.
+ * the API, with the rights of its user. Files are read on demand: most instances never show their dashboard.
  */
 @Controller
 class DashboardController {
@@ -40,6 +40,8 @@ class DashboardController {
 
     private record Library(WebJar jar, String file) {}
 
+    private final SharedFiles files = new SharedFiles();
+
     /** Returns the page to browsers. Other clients get the addresses that they may look for. */
     @GetMapping("/")
     ResponseEntity<byte[]> start(@RequestHeader(value = HttpHeaders.ACCEPT, defaultValue = "") String accept)
@@ -49,7 +51,7 @@ class DashboardController {
                 : ResponseEntity.ok()
                         .contentType(MediaType.parseMediaType(MediaTypes.JSON))
                         .varyBy(HttpHeaders.ACCEPT)
-                        .body(new ClassPathResource(FOLDER + "index.json").getContentAsByteArray());
+                        .body(files.content(new ClassPathResource(FOLDER + "index.json")));
     }
 
     @GetMapping("/dashboard/{file}")
@@ -64,12 +66,12 @@ class DashboardController {
     }
 
     /** A browser asks again for each file, so that it never mixes the files of two releases. */
-    private static ResponseEntity<byte[]> file(String path) throws IOException {
+    private ResponseEntity<byte[]> file(String path) throws IOException {
         var file = new ClassPathResource(path);
         if (path.isEmpty() || !file.isReadable()) {
             throw new ResponseStatusException(HttpStatus.NOT_FOUND);
         }
-        byte[] content = file.getContentAsByteArray();
+        byte[] content = files.content(file);
         return ResponseEntity.ok()
                 .contentType(MediaTypeFactory.getMediaType(path).orElseThrow())
                 .cacheControl(CacheControl.noCache())

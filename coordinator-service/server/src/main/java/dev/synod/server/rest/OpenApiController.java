@@ -20,11 +20,11 @@ class OpenApiController implements WebMvcConfigurer {
 
     private static final String SHOWN = "/swagger-ui/";
 
-    /** Reads the file for each request: requests are rare, and the file is large. */
+    private final SharedFiles files = new SharedFiles();
+
     @GetMapping(path = "/v1/openapi.json", produces = MediaType.APPLICATION_JSON_VALUE)
     ResponseEntity<byte[]> text() throws IOException {
-        return ResponseEntity.ok(
-                new ClassPathResource("openapi.json", OpenApiController.class).getContentAsByteArray());
+        return ResponseEntity.ok(files.content(new ClassPathResource("openapi.json", OpenApiController.class)));
     }
 
     @GetMapping("/docs")
