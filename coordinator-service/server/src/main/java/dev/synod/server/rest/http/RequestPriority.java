@@ -16,6 +16,7 @@ enum RequestPriority {
     OPERATING(8);
 
     private static final Set<String> KEEPING_VERBS = Set.of("keep-alive", "renew", "outcome");
+    private static final Set<String> REPORTS = Set.of("/actuator/prometheus", "/actuator/info");
 
     private final int eighths;
 
@@ -31,17 +32,25 @@ enum RequestPriority {
     /**
      * The priority of a request, from its first line only.
      *
+     * @param path as it was sent. An unknown path is ordinary: it may be another spelling of any path
      * @param query empty if there is none
      */
     static RequestPriority of(String method, String path, String query) {
+        if (!path.startsWith("/v1/")) {
+            return isBelow(path, "/actuator/health") || REPORTS.contains(path) ? OPERATING : ORDINARY;
+        }
         String verb = path.substring(path.lastIndexOf('/') + 1);
         boolean asksWhy = path.equals("/v1/problems") || (method.equals("GET") && verb.equals("explanation"));
-        if (asksWhy || !path.startsWith("/v1/") || path.startsWith("/v1/cluster") || verb.equals("transfer")) {
+        if (asksWhy || isBelow(path, "/v1/cluster") || (method.equals("POST") && verb.equals("transfer"))) {
             return OPERATING;
         }
         if (method.equals("DELETE") || (method.equals("POST") && KEEPING_VERBS.contains(verb))) {
             return KEEPING;
         }
         return verb.equals("stream") || query.contains("wait=") ? WAITING : ORDINARY;
+    }
+
+    private static boolean isBelow(String path, String root) {
+        return path.startsWith(root) && (path.length() == root.length() || path.charAt(root.length()) == '/');
     }
 }

@@ -12,6 +12,17 @@ class RequestPriorityTest {
     @ParameterizedTest
     @CsvSource({
         "GET, /actuator/health/liveness, '', OPERATING",
+        "GET, /actuator/health, '', OPERATING",
+        "GET, /actuator/prometheus, '', OPERATING",
+        "GET, /actuator/info, '', OPERATING",
+        "GET, /actuator/nothing, '', ORDINARY",
+        "GET, /%761/openapi.json, '', ORDINARY",
+        "GET, /dashboard/lib/d3.js, '', ORDINARY",
+        "GET, /swagger-ui/explanation, '', ORDINARY",
+        "DELETE, /nothing, '', ORDINARY",
+        "GET, '', '', ORDINARY",
+        "GET, /v1/clusters, '', ORDINARY",
+        "PUT, /v1/locks/a/holds/transfer, '', ORDINARY",
         "GET, /v1/cluster, '', OPERATING",
         "POST, /v1/cluster/members, '', OPERATING",
         "POST, /v1/elections/e/transfer, '', OPERATING",
