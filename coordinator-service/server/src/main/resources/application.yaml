@@ -83,3 +83,4 @@ logging:
     org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext: error
     org.springframework.web.servlet.PageNotFound: error # the client gets a problem response
     org.apache.tomcat.util.net.SSLUtilBase: error # it warns about optional client certificates
+    org.apache.tomcat.util.net.TLSClientHelloExtractor: error # any client can make it warn, with a large hello

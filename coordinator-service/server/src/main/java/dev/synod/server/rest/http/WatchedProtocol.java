@@ -1,9 +1,11 @@
 package dev.synod.server.rest.http;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import org.apache.coyote.Adapter;
 import org.apache.coyote.Processor;
 import org.apache.coyote.http11.AbstractHttp11Protocol;
@@ -11,6 +13,7 @@ import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.tomcat.util.buf.MessageBytes;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
+import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
@@ -26,6 +29,14 @@ public final class WatchedProtocol extends Http11NioProtocol {
 
     /** Each idle connection keeps two buffers of this size; {@link HeapLimits} depends on it. Most requests fit. */
     static final int SOCKET_BUFFER = 2 << 10;
+
+    /** Tomcat's own logger. Without a reference, it could be collected together with its filter. */
+    private static final Logger ENDPOINT_LOG = Logger.getLogger(NioEndpoint.class.getName());
+
+    static {
+        // LimitedEndpoint may close a new connection before Tomcat has registered it. Tomcat logs that as an error.
+        ENDPOINT_LOG.setFilter(line -> !(line.getThrown() instanceof ClosedChannelException));
+    }
 
     private final IncompleteRequests incomplete;
     private int mostConnections = Integer.MAX_VALUE;
