@@ -107,15 +107,19 @@ class SecuredRequestsTest {
 
     @BeforeEach
     void connectAndOpenASession() throws IOException {
+        client = connect(wire);
+        String opened = client.ask(request("POST /v1/sessions", TOKEN, "{\"process\":\"shop\",\"ttl\":\"5m\"}"));
+        session = opened.replaceAll("(?s).*\"id\":\"([^\"]+)\".*", "$1");
+    }
+
+    private PlainConnection connect(Socket socket) throws IOException {
         var own = AUTHORITY.certificate("shop.example");
         var tls = SslBundle.of(new PemSslStoreBundle(
                 PemSslStoreDetails.forCertificate(own.getCertificatePEM()).withPrivateKey(own.getPrivateKeyPEM()),
                 PemSslStoreDetails.forCertificate(Authority.pem(AUTHORITY))));
-        new PlainConnection(wire).connect(http.port(), Duration.ofSeconds(10));
-        client = new PlainConnection(
-                tls.createSslContext().getSocketFactory().createSocket(wire, "localhost", http.port(), true));
-        String opened = client.ask(request("POST /v1/sessions", TOKEN, "{\"process\":\"shop\",\"ttl\":\"5m\"}"));
-        session = opened.replaceAll("(?s).*\"id\":\"([^\"]+)\".*", "$1");
+        new PlainConnection(socket).connect(http.port(), Duration.ofSeconds(10));
+        return new PlainConnection(
+                tls.createSslContext().getSocketFactory().createSocket(socket, "localhost", http.port(), true));
     }
 
     @AfterEach
@@ -300,6 +304,45 @@ class SecuredRequestsTest {
                     .filter(line -> line.contains(lock + "\"") || line.contains(lock + "/"))
                     .map(line -> line.replaceAll("(\"time\":\"|\"position\":)[0-9][^,}]*", "$1"))
                     .toList();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    @Test
+    void aWaiterLeavesTheQueueIfItSendsAFewMoreBytesAndHangsUp() throws IOException {
+        waitForTheLock("50s");
+        client.send("\r\n");
+        client.close();
+
+        Eventually.await("the queue is left", () -> !hasWaiter());
+    }
+
+    /** The second record may be as large as TLS allows, and arrives when the buffer has the first one. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3_000, 15_000})
+    void aWaiterLosesNoRequestThatItSendsAhead(int bytes) {
+        waitForTheLock("2s");
+        client.send(request("GET /v1/locks/shop-second", TOKEN, ""));
+        client.send(request("GET /v1/locks/shop-third", TOKEN + pad(bytes), ""));
+        client.send(request("GET /v1/locks/shop-fourth", TOKEN + pad(bytes), ""));
+
+        assertThat(client.answer()).startsWith("HTTP/1.1 409");
+        for (String name : List.of("second", "third", "fourth")) {
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("shop-" + name);
+        }
+    }
+
+    private void waitForTheLock(String wait) {
+        assertThat(client.ask(request("PUT " + lock + "/holds/a", TOKEN, hold(session)))).startsWith("HTTP/1.1 200");
+        String body = "{\"session\":\"" + session + "\",\"wait\":\"" + wait + "\"}";
+        client.send(request("PUT " + lock + "/holds/b", TOKEN, body));
+        Eventually.await("it waits", this::hasWaiter);
+    }
+
+    private boolean hasWaiter() {
+        try (var other = connect(new Socket())) {
+            return other.ask(request("GET " + lock, TOKEN, "")).contains("\"hold\":\"b\"");
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -161,6 +161,41 @@ class WaitingTest {
     }
 
     @Test
+    void leavesTheQueueWhenTheClientSendsAFewMoreBytesAndHangsUp() throws IOException {
+        try (var client = waitingClient("60s")) {
+            client.send("\r\n");
+        }
+        Eventually.await("the queue is left", () -> waiting() == 0);
+    }
+
+    @Test
+    void leavesTheQueueWhenTheConnectionIsResetAfterAFewMoreBytes() throws IOException {
+        try (var client = waitingClient("60s")) {
+            client.send("\r\n");
+            // Long enough for some looks at the connection.
+            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            client.socket.setSoLinger(true, 0);
+        }
+        Eventually.await("the queue is left", () -> waiting() == 0);
+    }
+
+    @Test
+    void answersAllRequestsOfAClientThatSentThemAheadAndStoppedSending() throws IOException {
+        try (var client = waitingClient("60s")) {
+            client.send("GET /v1/locks/pipelined HTTP/1.1\r\n");
+            // Long enough for some looks at the connection.
+            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            client.send("Host: localhost\r\n\r\n");
+            client.socket.shutdownOutput();
+            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            http.delete(path("first")).is(204);
+
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
+            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("pipelined");
+        }
+    }
+
+    @Test
     void waitsOnForAClientThatOnlyStoppedSending() throws IOException {
         try (var client = waitingClient("60s")) {
             client.socket.shutdownOutput();

@@ -14,7 +14,7 @@ final class ClientSockets {
     }
 
     /**
-     * Adds what has arrived to the buffer, which must not have a {@linkplain RequestFrame#isReady ready} request.
+     * Adds what has arrived to the buffer, which must have fewer bytes than {@link WatchedProtocol#SOCKET_BUFFER}.
      *
      * @return false if the client has ended its stream
      */
@@ -27,6 +27,17 @@ final class ClientSockets {
             buffers.expand(WatchedProtocol.SOCKET_BUFFER + record);
         }
         return socket.getSocket().read(buffers.getReadBuffer()) >= 0;
+    }
+
+    /**
+     * Adds what has arrived to the buffer, unless that is full.
+     *
+     * @return false if the client has ended its stream
+     */
+    static boolean readAhead(NioSocketWrapper socket) throws IOException {
+        var buffers = socket.getSocketBufferHandler();
+        buffers.configureReadBufferForWrite();
+        return buffers.getReadBuffer().position() >= WatchedProtocol.SOCKET_BUFFER || read(socket);
     }
 
     /**

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nothing reads a connection while its request is served, and servlets have no API for that. So the request's thread
  * reads the socket without blocking. An error means that the client has gone, and an end of stream that it has gone or
- * sends nothing more. Other bytes are the next request, and stay in the buffer; an end of stream after them is noticed
- * only later.
+ * sends nothing more. Other bytes are the next request, and stay in the buffer. If they fill it, an end of stream
+ * after them is noticed only later.
  */
 final class ServedConnection implements ClientConnection {
 
@@ -140,7 +140,9 @@ final class ServedConnection implements ClientConnection {
             return true;
         }
         try {
-            socket.isReadyForRead();
+            if (socket.isReadyForRead() && socket instanceof NioSocketWrapper nio && !ClientSockets.readAhead(nio)) {
+                return !mayRead(socket);
+            }
             return socket.isClosed();
         } catch (EOFException end) {
             return !mayRead(socket);
