@@ -313,12 +313,14 @@
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>-sourcepath</argument>
-                <argument>${blueprint}/plain/sources${path.separator}${blueprint}/sidecar/sources</argument>
+                <argument>${blueprint}/plain/sources${path.separator}${blueprint}/sidecar/sources${path.separator}${blueprint}/secured/sources</argument>
                 <argument>-d</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${blueprint}/plain/sources/dev/synod/server/SynodServer__PlainApplicationContextInitializer.java</argument>
                 <argument>${blueprint}/sidecar/sources/dev/synod/server/SynodServer__SidecarApplicationContextInitializer.java</argument>
                 <argument>${blueprint}/sidecar/sources/dev/synod/server/SynodServer__ManagementApplicationContextInitializer.java</argument>
+                <argument>${blueprint}/secured/sources/dev/synod/server/SynodServer__SecuredApplicationContextInitializer.java</argument>
+                <argument>${blueprint}/secured/sources/dev/synod/server/SynodServer__ManagementApplicationContextInitializer1.java</argument>
               </arguments>
             </configuration>
           </execution>

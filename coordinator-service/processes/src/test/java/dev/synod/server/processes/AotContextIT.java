@@ -9,13 +9,16 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +31,17 @@ class AotContextIT {
 
     private static final String DRAWN = "starts with the context that the build prepared";
 
+    /** Has no effect, and might have had one for all that the build knows. */
+    private static final String UNFORESEEN = "--server.tomcat.accept-count=256";
+
+    /** Its token is shop-secret. */
+    private static final String CALLERS = """
+            callers:
+              - name: shop
+                token: sha256:3c655a3878fd8e4145a5facca30188ce74792ddff5d57aaf2203bbe74a940cb5
+                rights: ["locks:*:shop*"]
+            """;
+
     @TempDir
     private Path directory;
 
@@ -35,10 +49,64 @@ class AotContextIT {
     @ValueSource(booleans = {true, false})
     void answersAsTheOneThatIsPutTogetherAtTheStart(boolean isSidecar) throws IOException, InterruptedException {
         var drawn = answers("drawn", isSidecar, true);
-        // Has no effect, and might have had one for all that the build knows.
-        var assembled = answers("assembled", isSidecar, false, "--server.tomcat.accept-count=256");
+        var assembled = answers("assembled", isSidecar, false, UNFORESEEN);
 
         assertThat(drawn).isEqualTo(assembled);
+    }
+
+    @Test
+    void refusesAsTheOneThatIsPutTogetherAtTheStart() throws IOException, InterruptedException {
+        var callers = Files.writeString(directory.resolve("callers.yaml"), CALLERS);
+        var drawn = refusals("drawn", List.of("--synod.security.callers=" + callers));
+        var assembled = refusals("assembled", List.of("--synod.security.callers=" + callers, UNFORESEEN));
+
+        assertThat(drawn).isEqualTo(assembled);
+        assertThat(drawn.stream().map(answer -> answer.split(" ", 2)[0]))
+                .containsExactly(
+                        "401", "401", "401", "401", "200", "401", "200", // without a token
+                        "401", "401", "401", "401", "401", "401", "200", // with an unknown one
+                        "200", "403", "403", "403", "200", "404", "200");
+    }
+
+    /** The status and the headers' names for each token and request. */
+    private List<String> refusals(String name, List<String> more) throws IOException, InterruptedException {
+        int port = Ports.free();
+        int operations = Ports.free();
+        var settings = new ArrayList<>(settings(name, port));
+        settings.add("--management.server.port=" + operations);
+        settings.addAll(more);
+        var answers = new ArrayList<String>();
+        try (var instance = new InstanceProcess(directory.resolve(name + ".log"), port, settings).start();
+                var client = HttpClient.newHttpClient()) {
+            Await.until("ready", ClusterOfProcesses.START, () -> instance.isAlive() && isOpen(operations));
+            // Only the body names this lock.
+            var body = BodyPublishers.ofString("{\"ttl\":\"1m\",\"locks\":[{\"lock\":\"bank\"}]}");
+            for (var token : List.of("", "guessed", "shop-secret")) {
+                for (var request : List.of(
+                        to(port + "/v1/locks/shop"),
+                        to(port + "/v1/locks/bank"),
+                        to(port + "/v1/cluster"),
+                        to(port + "/v1/holds/a").header("Content-Type", "application/json").PUT(body),
+                        to(port + "/v1/openapi.json"),
+                        to(operations + "/v1/cluster"),
+                        to(operations + "/actuator/health/liveness"))) {
+                    if (!token.isEmpty()) {
+                        request.header("Authorization", "Bearer " + token);
+                    }
+                    var answer = client.send(request.build(), BodyHandlers.discarding());
+                    answers.add(answer.statusCode() + " " + answer.headers().map().keySet());
+                }
+            }
+            assertThat(instance.output().contains(DRAWN)).as(instance.output()).isNotEqualTo(more.contains(UNFORESEEN));
+        }
+        return answers;
+    }
+
+    private List<String> settings(String name, int port) {
+        return List.of(
+                "--server.port=" + port,
+                "--synod.node.data-dir=" + directory.resolve(name),
+                "--logging.level.dev.synod.server.wiring.AotContext=debug");
     }
 
     /** What it answers at its doors, of which a sidecar has two: statuses, kinds of content, and its meters' names. */
@@ -46,10 +114,7 @@ class AotContextIT {
             throws IOException, InterruptedException {
         int port = Ports.free();
         int operations = isSidecar ? Ports.free() : port;
-        var settings = new ArrayList<>(List.of(
-                "--server.port=" + port,
-                "--synod.node.data-dir=" + directory.resolve(name),
-                "--logging.level.dev.synod.server.wiring.AotContext=debug"));
+        var settings = new ArrayList<>(settings(name, port));
         if (isSidecar) {
             settings.add("--management.server.port=" + operations);
         }
@@ -75,11 +140,12 @@ class AotContextIT {
                     operations + "/actuator/env",
                     operations + "/v1/cluster");
             for (var request : requests) {
-                var answer = client.send(to(request), BodyHandlers.ofString());
+                var answer = client.send(to(request).build(), BodyHandlers.ofString());
                 answers.add(request.substring(request.indexOf('/')) + " " + answer.statusCode() + " "
                         + answer.headers().firstValue("Content-Type").orElse("nothing"));
             }
-            answers.add(meters(client.send(to(operations + "/actuator/prometheus"), BodyHandlers.ofString()).body()));
+            var scrape = to(operations + "/actuator/prometheus").build();
+            answers.add(meters(client.send(scrape, BodyHandlers.ofString()).body()));
             assertThat(instance.output().contains(DRAWN)).as(instance.output()).isEqualTo(isDrawn);
         }
         return answers;
@@ -93,8 +159,8 @@ class AotContextIT {
         }
     }
 
-    private static HttpRequest to(String portAndPath) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + portAndPath)).build();
+    private static HttpRequest.Builder to(String portAndPath) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + portAndPath));
     }
 
     private static Set<String> meters(String scraped) {

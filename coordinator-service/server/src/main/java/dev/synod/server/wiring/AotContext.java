@@ -17,8 +17,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Starts the instance from the context that the build prepared with Spring's ahead-of-time processing. That saves a
- * third of the start. The prepared context has no callers and no archive. If the settings need other beans, Spring
- * creates the context at the start, from the same classes.
+ * third of the start. No prepared context has JWTs or an archive. If the settings need other beans, Spring creates the
+ * context at the start, from the same classes.
  */
 final class AotContext implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
@@ -28,8 +28,7 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
     private static final String DRAWING = "spring.aot.processing";
 
     /** Settings with these prefixes decide which beans an instance has, */
-    private static final Set<String> DECISIVE =
-            Set.of("spring.", "management.", "server.", "synod.security.callers", "synod.archive.");
+    private static final Set<String> DECISIVE = Set.of("spring.", "management.", "server.", "synod.archive.");
 
     /** except these, which are read at the start in any case. */
     private static final Set<String> HARMLESS = Set.of(
@@ -45,12 +44,16 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
             "spring.aot.",
             "spring.backgroundpreinitializer.");
 
+    private static final String CALLERS = "synod.security.callers";
+
     private final Class<?> mainClass;
 
     /** The contexts that the build prepares. */
     enum Shape {
         /** Health and metrics have their own port. */
         SIDECAR("Sidecar"),
+        /** The same with callers, as a voter in production has them. */
+        SECURED("Secured"),
         /** Everything is on one port. */
         PLAIN("Plain");
 
@@ -102,7 +105,11 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
         if (names.stream().anyMatch(AotContext::isDecisive)) {
             return Optional.empty();
         }
-        if (SettingsReader.areOperationsAside(environment)) {
+        boolean areOperationsAside = SettingsReader.areOperationsAside(environment);
+        if (environment.containsProperty(CALLERS)) {
+            return Optional.of(Shape.SECURED).filter(secured -> areOperationsAside);
+        }
+        if (areOperationsAside) {
             return Optional.of(Shape.SIDECAR);
         }
         return names.stream().anyMatch(name -> name.startsWith("management."))

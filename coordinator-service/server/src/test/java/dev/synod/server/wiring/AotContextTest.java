@@ -45,10 +45,17 @@ class AotContextTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"synod.security.callers", "SYNOD_SECURITY_CALLERS"})
+    void anInstanceWithCallersNeverGetsOneWithout(String callers) {
+        assertThat(AotContext.shape(environment(Map.of(callers, "x", "SERVER_ADDRESS", "0.0.0.0"))))
+                .contains(Shape.SECURED);
+        assertThat(AotContext.shape(environment(Map.of(callers, "x")))).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
-                "synod.security.callers",
-                "SYNOD_SECURITY_CALLERS",
+                "spring.security.oauth2.resourceserver.jwt.issuer-uri",
                 "synod.archive.url",
                 "spring.autoconfigure.exclude",
                 "SPRING_APPLICATION_JSON",
