@@ -111,8 +111,8 @@ class DocumentedRightsIT {
         var text = new StringBuilder("callers:\n");
         for (var caller : Caller.values()) {
             var hash = MessageDigest.getInstance("SHA-256").digest(caller.token().getBytes(StandardCharsets.UTF_8));
-            text.append("  - name: shop-%d\n    token: sha256:%s\n    rights: [\"%s\"]\n".formatted(
-                    caller.ordinal(), HexFormat.of().formatHex(hash), String.join("\", \"", caller.rights(document))));
+            text.append("  - name: shop-%s\n    token: sha256:%s\n    rights: [\"%s\"]\n".formatted(
+                    caller, HexFormat.of().formatHex(hash), String.join("\", \"", caller.rights(document))));
         }
         var callers = Files.writeString(directory.resolve("callers.yaml"), text);
         server = ServerProcess.with(directory, List.of("--synod.security.callers=" + callers));
