@@ -7,6 +7,7 @@ import dev.synod.client.Lease;
 import dev.synod.client.Timers;
 import dev.synod.spring.NotLeaderException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -149,7 +150,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     @Override
     public void handOver() {
         isHandedOver = true;
-        ringAll(); // a withdrawal reports no loss
+        ring(List.copyOf(watches)); // a withdrawal reports no loss
         Candidacy last;
         synchronized (this) {
             last = candidacy;
@@ -163,17 +164,17 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
      * Uses several threads, since a cancelled stage runs the application's dependent stages. If those are slow, the
      * other calls must still be told, and the lead must still be handed over.
      */
-    private void ringAll() {
+    private void ring(List<Watch> told) {
         var threads = Executors.newCachedThreadPool(task -> {
             var daemon = new Thread(task, "synod-lead-lost-" + election);
             daemon.setDaemon(true);
             return daemon;
         });
-        watches.forEach(watch -> threads.execute(watch::ring));
+        told.forEach(watch -> threads.execute(watch::ring));
         threads.shutdown();
         try {
             if (!threads.awaitTermination(LONGEST_RINGING.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.debug("handing over the lead of {} while callers still handle their cancellation", election);
+                LOG.debug("callers still handle the loss of the lead of {}", election);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -241,11 +242,9 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     }
 
     private void lost(Lease lease) {
-        for (var watch : watches) {
-            if (watch.lease().fencingToken() == lease.fencingToken()) {
-                watch.ring();
-            }
-        }
+        ring(watches.stream()
+                .filter(watch -> watch.lease().fencingToken() == lease.fencingToken())
+                .toList());
     }
 
     /** True until the first answer after a start. */

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -266,6 +267,18 @@ class AnnotationsTest {
     /** The dependent stages of a cancelled one are the application's code, and may take any time. */
     @Test
     void aCallerThatIsSlowAfterItsCancellationDoesNotKeepOtherCallsRunning() {
+        withSlowCallers(advice -> {
+            advice.elections().end(Duration.ZERO);
+            await(() -> cluster.story.contains("withdrew from reports"));
+        });
+    }
+
+    @Test
+    void aSlowCallerDoesNotKeepOtherCallsRunningAfterALostLead() {
+        withSlowCallers(advice -> new Thread(cluster.candidacyIn("reports")::lose).start());
+    }
+
+    private void withSlowCallers(Consumer<SynodAdvisors> endTheLead) {
         with((reports, advice) -> {
             lead(advice);
             var told = new CountDownLatch(2);
@@ -277,9 +290,9 @@ class AnnotationsTest {
                 });
             }
 
-            advice.elections().end(Duration.ZERO);
+            endTheLead.accept(advice);
 
-            await(() -> told.getCount() == 0 && cluster.story.contains("withdrew from reports"));
+            await(() -> told.getCount() == 0);
             goOn.complete(true);
         });
     }
