@@ -14,16 +14,24 @@ import java.util.function.LongSupplier;
  * Runs the steps of TLS handshakes on a few threads of their own. Anybody can ask for a handshake, and it takes as much
  * processor time as dozens of requests. Virtual threads begin in order, so among them it would keep requests waiting.
  *
- * <p>The newest step runs first. So a handshake that has begun ends soon, and a client that comes after a flood does
- * not wait for it. The oldest steps are dropped if too many wait: their clients have most likely given up.
+ * <p>Handshakes that have begun go on first. Of the hellos, the newest runs first, so a client that comes after a flood
+ * does not wait for it. The oldest steps are dropped if too many wait: their clients have most likely given up.
  */
 final class Handshakes {
 
     static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-    private final Deque<Step> waiting = new ArrayDeque<>();
+    private final Deque<Step> hellos = new ArrayDeque<>();
+    private final Deque<Step> answered = new ArrayDeque<>();
     private final Executor threads;
     private final LongSupplier nanos;
+
+    /** How far a handshake is. */
+    enum Stage {
+        HELLO,
+        /** The server has answered the hello, which is most of its work. */
+        ANSWERED
+    }
 
     private record Step(Runnable work, Runnable close, long since) {}
 
@@ -61,21 +69,24 @@ final class Handshakes {
      *
      * @param most how many steps may wait
      */
-    void add(Runnable work, Runnable close, int most) {
+    void add(Stage stage, Runnable work, Runnable close, int most) {
         Optional<Step> oldest;
-        synchronized (waiting) {
-            waiting.addFirst(new Step(work, close, nanos.getAsLong()));
-            oldest = waiting.size() > most ? Optional.of(waiting.removeLast()) : Optional.empty();
+        synchronized (this) {
+            (stage == Stage.HELLO ? hellos : answered).addFirst(new Step(work, close, nanos.getAsLong()));
+            oldest = hellos.size() + answered.size() > most
+                    ? Optional.of((hellos.isEmpty() ? answered : hellos).removeLast())
+                    : Optional.empty();
         }
         // So there is one task for each step that waits.
-        oldest.ifPresentOrElse(dropped -> dropped.close().run(), () -> threads.execute(this::runNewest));
+        oldest.ifPresentOrElse(dropped -> dropped.close().run(), () -> threads.execute(this::runNext));
     }
 
-    private void runNewest() {
-        Step step;
-        synchronized (waiting) {
-            step = waiting.removeFirst();
-        }
+    private synchronized Step takeNext() {
+        return answered.isEmpty() ? hellos.removeFirst() : answered.removeFirst();
+    }
+
+    private void runNext() {
+        var step = takeNext();
         if (nanos.getAsLong() - step.since() < LONGEST_WAIT.toNanos()) {
             step.work().run();
         } else {

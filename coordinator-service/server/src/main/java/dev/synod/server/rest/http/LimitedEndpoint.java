@@ -51,8 +51,8 @@ final class LimitedEndpoint extends NioEndpoint {
     public boolean processSocket(SocketWrapperBase<NioChannel> socket, SocketEvent event, boolean dispatch) {
         boolean isReady = event == SocketEvent.OPEN_READ || event == SocketEvent.OPEN_WRITE;
         if (dispatch && isReady && !socket.getSocket().isHandshakeComplete()) {
-            // These connections are not idle, so they could not be closed to make room.
-            handshakes.add(() -> super.processSocket(socket, event, false), socket::close, getMaxConnections() / 2);
+            int most = getMaxConnections() / 2; // these are not idle, so they could not be closed to make room
+            handshakes.add(stage(socket), () -> super.processSocket(socket, event, false), socket::close, most);
             return true;
         }
         boolean isHandled = dispatch
@@ -60,6 +60,13 @@ final class LimitedEndpoint extends NioEndpoint {
                 && getHandler() instanceof IncompleteRequests requests
                 && requests.handleAtOnce(socket);
         return isHandled || super.processSocket(socket, event, dispatch);
+    }
+
+    private static Handshakes.Stage stage(SocketWrapperBase<NioChannel> socket) {
+        var engine = socket.getSocket() instanceof SecureNioChannel secure ? secure.getSslEngine() : null;
+        return engine == null || engine.getHandshakeSession() == null
+                ? Handshakes.Stage.HELLO
+                : Handshakes.Stage.ANSWERED;
     }
 
     /** Lets a thread read from the connection; false if there is none. */

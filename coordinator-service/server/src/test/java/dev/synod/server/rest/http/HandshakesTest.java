@@ -16,7 +16,21 @@ class HandshakesTest {
     private final List<String> story = new ArrayList<>();
 
     private void add(String name) {
-        handshakes.add(() -> story.add("ran " + name), () -> story.add("closed " + name), 3);
+        add(name, Handshakes.Stage.HELLO);
+    }
+
+    private void add(String name, Handshakes.Stage stage) {
+        handshakes.add(stage, () -> story.add("ran " + name), () -> story.add("closed " + name), 3);
+    }
+
+    @Test
+    void noFloodOfHellosOvertakesAHandshakeThatHasBegun() {
+        add("begun", Handshakes.Stage.ANSWERED);
+        List.of("a", "b", "c", "d").forEach(this::add);
+
+        tasks.forEach(Runnable::run);
+
+        assertThat(story).containsExactly("closed a", "closed b", "ran begun", "ran d", "ran c");
     }
 
     @Test
