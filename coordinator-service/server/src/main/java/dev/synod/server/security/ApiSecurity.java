@@ -4,6 +4,7 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.ProblemResponses;
 import dev.synod.server.security.CallerCertificates.NoLongerValidException;
+import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
@@ -93,7 +94,7 @@ class ApiSecurity {
         certificates.setSecurityContextRepository(new RequestAttributeSecurityContextRepository());
         return http.securityMatcher(API)
                 .addFilter(certificates)
-                .addFilterBefore(ApiSecurity::storeCaller, AuthorizationFilter.class)
+                .addFilterBefore(new StoredCallerFilter(), AuthorizationFilter.class)
                 .oauth2ResourceServer(bearers -> bearers.authenticationManagerResolver(request -> recognizer)
                         .authenticationEntryPoint(unknown))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(PAGE)
@@ -109,14 +110,18 @@ class ApiSecurity {
                 .build();
     }
 
-    /** Also for requests that reach no endpoint, so that the audit log names their caller. */
-    private static void storeCaller(ServletRequest request, ServletResponse response, FilterChain chain)
-            throws IOException, ServletException {
-        var authentication = SecurityContextHolder.getContext().getAuthentication();
-        if (authentication != null) {
-            CallerAuthentication.store(authentication, (HttpServletRequest) request);
+    /** Also for requests that reach no endpoint, so that the audit log names their caller. A meter has its name. */
+    private static final class StoredCallerFilter implements Filter {
+
+        @Override
+        public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+                throws IOException, ServletException {
+            var authentication = SecurityContextHolder.getContext().getAuthentication();
+            if (authentication != null) {
+                CallerAuthentication.store(authentication, (HttpServletRequest) request);
+            }
+            chain.doFilter(request, response);
         }
-        chain.doFilter(request, response);
     }
 
     @Bean
