@@ -38,6 +38,8 @@ public final class ServerLauncher {
         // Spring would initialize, in another thread, many things that a server never uses.
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         System.setProperty("io.netty.jfr.enabled", "false"); // it would load the flight recorder
+        // With TLS 1.2, a client could otherwise make a request's thread do the work of a handshake.
+        System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         shutdown.takeCharge();
         try {
             application(mainClass).run(settings);
