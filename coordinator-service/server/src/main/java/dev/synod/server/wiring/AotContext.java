@@ -44,8 +44,6 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
             "spring.aot.",
             "spring.backgroundpreinitializer.");
 
-    private static final String CALLERS = "synod.security.callers";
-
     private final Class<?> mainClass;
 
     /** The contexts that the build prepares. */
@@ -106,7 +104,7 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
             return Optional.empty();
         }
         boolean areOperationsAside = SettingsReader.areOperationsAside(environment);
-        if (environment.containsProperty(CALLERS)) {
+        if (environment.containsProperty(ApiAddress.CALLERS)) {
             return Optional.of(Shape.SECURED).filter(secured -> areOperationsAside);
         }
         if (areOperationsAside) {

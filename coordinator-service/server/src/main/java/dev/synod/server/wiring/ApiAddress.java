@@ -12,7 +12,7 @@ import org.springframework.core.env.Environment;
 final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
-    private static final String CALLERS = "synod.security.callers";
+    static final String CALLERS = "synod.security.callers";
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
 
     private ApiAddress() {}

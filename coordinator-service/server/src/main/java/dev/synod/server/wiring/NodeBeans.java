@@ -239,7 +239,7 @@ class NodeBeans {
                 .bindOrCreate("synod.audit", SynodServerProperties.Audit.class)
                 .settings(
                         hasDirectory ? Optional.of(plan.directory()) : Optional.empty(),
-                        environment.containsProperty("synod.security.callers"));
+                        environment.containsProperty(ApiAddress.CALLERS));
     }
 
     @Bean
