@@ -172,8 +172,7 @@ class WaitingTest {
     void leavesTheQueueWhenTheConnectionIsResetAfterAFewMoreBytes() throws IOException {
         try (var client = waitingClient("60s")) {
             client.send("\r\n");
-            // Long enough for some looks at the connection.
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             client.socket.setSoLinger(true, 0);
         }
         Eventually.await("the queue is left", () -> waiting() == 0);
@@ -183,11 +182,10 @@ class WaitingTest {
     void answersAllRequestsOfAClientThatSentThemAheadAndStoppedSending() throws IOException {
         try (var client = waitingClient("60s")) {
             client.send("GET /v1/locks/pipelined HTTP/1.1\r\n");
-            // Long enough for some looks at the connection.
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             client.send("Host: localhost\r\n\r\n");
             client.socket.shutdownOutput();
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             http.delete(path("first")).is(204);
 
             assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
@@ -195,12 +193,16 @@ class WaitingTest {
         }
     }
 
+    /** Another request waits in vain, long enough for some looks at the connection. */
+    private void letItLookAtTheConnection() {
+        http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+    }
+
     @Test
     void waitsOnForAClientThatOnlyStoppedSending() throws IOException {
         try (var client = waitingClient("60s")) {
             client.socket.shutdownOutput();
-            // Long enough for some looks at the connection.
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             assertThat(waiting()).isEqualTo(1);
             http.delete(path("first")).is(204);
 
@@ -223,7 +225,7 @@ class WaitingTest {
     void leavesTheQueueWhenAClientHangsUpThatHadStoppedSending() throws IOException {
         try (var client = waitingClient("60s")) {
             client.socket.shutdownOutput();
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             assertThat(waiting()).isEqualTo(1);
         }
         Eventually.await("the queue is left", () -> waiting() == 0);
@@ -244,8 +246,7 @@ class WaitingTest {
     void goesOnWhileTheClientSendsItsNextRequestAhead() throws IOException {
         try (var client = waitingClient("60s")) {
             client.send("GET /v1/locks/pipelined HTTP/1.1\r\nHost: localhost\r\n\r\n");
-            // Long enough for some looks at the connection.
-            http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
+            letItLookAtTheConnection();
             assertThat(waiting()).isEqualTo(1);
             http.delete(path("first")).is(204);
 
