@@ -127,6 +127,10 @@ final class ObserverSync {
         }
         source.ifPresent(node -> addresses.put(node, candidateSources().getOrDefault(node, ""))); // it may be removed
         toldAt = now;
+        askAtNextHeartbeat(now);
+    }
+
+    private void askAtNextHeartbeat(long now) {
         askedAt = now - HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
 
@@ -134,9 +138,13 @@ final class ObserverSync {
         return consensus.configuration().members().containsKey(settings.self());
     }
 
-    /** Whether this node has no vote, and either has no state yet or no source that answers. */
+    /**
+     * Whether this node has no vote and no source that answers. If it left a source that does, two nodes' answers would
+     * each cause a request to that node, for ever.
+     */
     private boolean isLost(long now) {
-        return !consensus.isVoter() && (isUnanswered(now) || consensus.chosenThrough().equals(Slot.ZERO));
+        boolean isNew = !isAnswered && consensus.chosenThrough().equals(Slot.ZERO);
+        return !consensus.isVoter() && (isUnanswered(now) || isNew);
     }
 
     private boolean isUnanswered(long now) {
@@ -205,7 +213,7 @@ final class ObserverSync {
         var president = news.presidency().map(Ballot::node).filter(node -> !node.equals(settings.self()));
         if (isMember() && !consensus.isVoter() && president.isPresent() && !president.get().equals(from)) {
             source = president; // only the president can let this member vote
-            ask(now);
+            askAtNextHeartbeat(now); // two nodes may each take the other for the president
         }
         return true;
     }

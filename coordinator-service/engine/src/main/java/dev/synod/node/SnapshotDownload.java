@@ -13,6 +13,9 @@ final class SnapshotDownload {
     /** The largest snapshot in bytes. It must fit in one array. */
     private static final long LARGEST = Integer.MAX_VALUE - 64L;
 
+    /** The longest wait for a part is so many times the shortest. */
+    private static final int MOST_PATIENCE = 8;
+
     private final NodeId from;
     private final Slot through;
     private final long leastPatience;
@@ -71,7 +74,7 @@ final class SnapshotDownload {
             }
             System.arraycopy(part.bytes(), 0, bytes, received, part.bytes().length);
             received += part.bytes().length;
-            patience = Math.max(leastPatience, 2 * (now - askedAt));
+            setPatience(2 * (now - askedAt));
             askedAt = now;
         }
         return next;
@@ -87,15 +90,20 @@ final class SnapshotDownload {
 
     /**
      * Whether to ask for the next part again. It waits longer each time, and as long as the link needs for a part: a
-     * slow link would be busy with nothing but copies.
+     * slow link would be busy with nothing but copies. Copies do not delay this: a peer that gets no request sends the
+     * first part again and again.
      */
     boolean mustRepeat(long now) {
-        boolean isDue = now - Math.max(lastAt, askedAt) > patience;
+        boolean isDue = now - askedAt > patience;
         if (isDue) {
             askedAt = now;
-            patience *= 2;
+            setPatience(2 * patience);
         }
         return isDue;
+    }
+
+    private void setPatience(long nanos) {
+        patience = Math.clamp(nanos, leastPatience, MOST_PATIENCE * leastPatience);
     }
 
     /** Returns the nanoseconds since the last part. */
