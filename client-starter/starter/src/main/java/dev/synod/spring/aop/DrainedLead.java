@@ -24,28 +24,14 @@ public interface DrainedLead {
     static List<String> handOverAll(Collection<? extends DrainedLead> leads, Duration patience) {
         var deadline = System.nanoTime() + patience.toNanos();
         var late = new ArrayList<String>();
-        var handingOver = new ArrayList<Thread>();
+        var handingOver = new DaemonThreads();
         for (var lead : leads) {
-            if (!lead.drain(left(deadline))) {
+            if (!lead.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
                 late.add(lead.name());
             }
-            var thread = new Thread(lead::handOver, "synod-hand-over-" + lead.name());
-            thread.setDaemon(true);
-            thread.start();
-            handingOver.add(thread);
+            handingOver.run("synod-hand-over-" + lead.name(), lead::handOver);
         }
-        var end = System.nanoTime() + Duration.ofSeconds(2).toNanos();
-        try {
-            for (var thread : handingOver) {
-                thread.join(Math.max(1, left(end).toMillis()));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        handingOver.awaitEnd(Duration.ofSeconds(2));
         return late;
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
 }

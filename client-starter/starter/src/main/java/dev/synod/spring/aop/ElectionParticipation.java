@@ -7,15 +7,13 @@ import dev.synod.client.Lease;
 import dev.synod.client.Timers;
 import dev.synod.spring.NotLeaderException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,7 +148,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     @Override
     public void handOver() {
         isHandedOver = true;
-        ring(List.copyOf(watches)); // a withdrawal reports no loss
+        ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
         Candidacy last;
         synchronized (this) {
             last = candidacy;
@@ -160,25 +158,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         }
     }
 
-    /**
-     * Uses several threads, since a cancelled stage runs the application's dependent stages. If those are slow, the
-     * other calls must still be told, and the lead must still be handed over.
-     */
-    private void ring(List<Watch> told) {
-        var threads = Executors.newCachedThreadPool(task -> {
-            var daemon = new Thread(task, "synod-lead-lost-" + election);
-            daemon.setDaemon(true);
-            return daemon;
-        });
-        told.forEach(watch -> threads.execute(watch::ring));
-        threads.shutdown();
-        try {
-            if (!threads.awaitTermination(LONGEST_RINGING.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.debug("callers still handle the loss of the lead of {}", election);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Uses a thread for each call: a cancelled stage runs the application's dependent stages, which may be slow. */
+    private DaemonThreads ring(Predicate<Watch> which) {
+        var threads = new DaemonThreads();
+        watches.stream().filter(which).forEach(watch -> threads.run("synod-lead-lost-" + election, watch::ring));
+        return threads;
     }
 
     /** Counts the call before it checks the lead, so that {@link #drain} waits for every allowed call. */
@@ -242,9 +226,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     }
 
     private void lost(Lease lease) {
-        ring(watches.stream()
-                .filter(watch -> watch.lease().fencingToken() == lease.fencingToken())
-                .toList());
+        ring(watch -> watch.lease().fencingToken() == lease.fencingToken());
     }
 
     /** True until the first answer after a start. */
