@@ -15,8 +15,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Refuses unknown names under {@code synod.}: a start that fails is better than a setting that is ignored because of a
- * typing error.
+ * Refuses names that look like settings of Synod but that Spring does not bind: a start that fails is better than a
+ * setting that is ignored because of a typing error.
  */
 final class UnknownSettingCheck {
 
@@ -41,10 +41,20 @@ final class UnknownSettingCheck {
             unknown(source).findFirst().ifPresent(written -> {
                 throw new InvalidServerSettingException(written + " is not a setting of this version. "
                         + similar(written)
-                                .map(name -> "Did you mean " + name + "?")
+                                .map(name -> "Did you mean " + name + "?" + hint(written, source))
                                 .orElse("Remove it. The settings are " + String.join(", ", names)));
             });
         }
+    }
+
+    private static String hint(String written, PropertySource<?> source) {
+        return !hasVariables(source) && written.toLowerCase(Locale.ROOT).startsWith(ROOT + "_")
+                ? " Only environment variables are written with underscores"
+                : "";
+    }
+
+    private static boolean hasVariables(PropertySource<?> source) {
+        return source.getName().equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
     }
 
     private Stream<String> unknown(PropertySource<?> source) {
@@ -52,14 +62,22 @@ final class UnknownSettingCheck {
             return Stream.empty();
         }
         var written = Stream.of(enumerable.getPropertyNames());
-        return source.getName().equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)
-                ? written.filter(this::isUnknownVariable)
-                : written.filter(this::isUnknownProperty);
+        return written.filter(hasVariables(source) ? this::isUnknownVariable : this::isUnknownProperty);
     }
 
     private boolean isUnknownProperty(String written) {
         var name = ConfigurationPropertyName.adapt(written, '.');
-        return ROOT.isAncestorOf(name) && !names.contains(canonical(name));
+        return ROOT.isAncestorOf(name) ? !names.contains(canonical(name)) : looksLikeSetting(written);
+    }
+
+    /**
+     * Whether a name without the prefix {@code synod.} begins with a known group or is similar to a setting. Others,
+     * such as the file {@code synod-database-password} of a config tree, may be there for placeholders.
+     */
+    private boolean looksLikeSetting(String written) {
+        var dotted = written.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", ".");
+        return letters(written).startsWith(ROOT.toString())
+                && (groups().anyMatch(group -> dotted.startsWith(group + ".")) || similar(written).isPresent());
     }
 
     /** Checks only variables of known groups: others, such as SYNOD_JAVA, belong to the launcher or to scripts. */
@@ -92,10 +110,15 @@ final class UnknownSettingCheck {
     }
 
     private Optional<String> similar(String written) {
-        var lower = written.toLowerCase(Locale.ROOT).replace('_', '.');
+        var letters = letters(written);
         return names.stream()
-                .filter(name -> distance(name, lower) <= 3)
-                .min(Comparator.comparingInt(name -> distance(name, lower)));
+                .filter(name -> distance(letters(name), letters) <= 3)
+                .min(Comparator.comparingInt(name -> distance(letters(name), letters)));
+    }
+
+    /** The name in lower case and without separators. */
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
     private void collect(String prefix, Class<?> group) {
