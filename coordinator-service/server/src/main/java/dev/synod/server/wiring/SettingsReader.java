@@ -4,6 +4,9 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.ConfigTreePropertySource;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -29,7 +32,7 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
 
     static NodeConfiguration read(ConfigurableEnvironment environment, String hostName) {
         new UnknownSettingCheck().refuseUnknown(environment);
-        var binder = Binder.get(environment);
+        var binder = textBinder(environment);
         // Spring reads these settings in many places, and some of its errors name neither the setting nor its value.
         binder.bind("server.port", Integer.class);
         binder.bind("server.address", InetAddress.class);
@@ -39,6 +42,16 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
         var plan = NodeConfiguration.of(properties, hostName);
         PeerCertificates.refuseStrangers(properties, plan.peers());
         return plan;
+    }
+
+    /** A binder that reads the files of a config tree as strings. Spring cannot convert them to paths otherwise. */
+    private static Binder textBinder(ConfigurableEnvironment environment) {
+        var placeholders = new PropertySourcesPlaceholdersResolver(environment);
+        return new Binder(
+                ConfigurationPropertySources.get(environment),
+                value -> value instanceof ConfigTreePropertySource.Value file
+                        ? file.toString()
+                        : placeholders.resolvePlaceholders(value));
     }
 
     /** Whether health and metrics have their own port. */

@@ -1,12 +1,17 @@
 package dev.synod.server.wiring;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.server.archive.ArchiveSettings;
+import dev.synod.server.wiring.AotContext.Shape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +83,53 @@ class SettingSourcesTest {
                 .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, "x")));
 
         assertThatCode(() -> read(environment)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "\r\n"})
+    void aConfigTreeMayHaveSettingsOfEveryType(String end) throws IOException {
+        write("synod/security/callers", "callers.yaml" + end);
+        write("synod/node/data-dir", tree.resolve("data") + end);
+        write("synod/node/role", "voter" + end);
+        write("synod/consensus/heartbeat", "40ms" + end);
+        write("synod/peer/port", "7009" + end);
+        write("synod/audit/size", "10MB" + end);
+        write("synod/audit/reads", "false" + end);
+        write("synod/tracing/probability", "0.5" + end);
+        write("synod.cluster.id", "billing" + end);
+        write("server/address", "0.0.0.0" + end); // refused unless the callers are bound
+
+        var plan = read(configTree());
+
+        assertThat(plan.directory()).isEqualTo(tree.resolve("data"));
+        assertThat(plan.role()).isEqualTo(NodeConfiguration.Role.VOTER);
+        assertThat(plan.settings().heartbeat()).isEqualTo(Duration.ofMillis(40));
+        assertThat(plan.peers().orElseThrow().port()).isEqualTo(7009);
+        assertThat(plan.clusterId()).isEqualTo("billing");
+    }
+
+    @Test
+    void aPasswordInAConfigTreeHasNoPlaceholders() throws IOException {
+        write("synod/archive/url", "jdbc:postgresql://db/synod\n");
+        write("synod/archive/password", "a${b:c}\n");
+
+        assertThat(read(configTree()).archive())
+                .contains(ArchiveSettings.shared(
+                        "synod", "jdbc:postgresql://db/synod", Optional.empty(), Optional.of("a${b:c}")));
+    }
+
+    @Test
+    void aConfigTreeSelectsThePreparedContextAsArgumentsDo() throws IOException {
+        assertThat(AotContext.shape(configTree())).contains(Shape.PLAIN);
+
+        write("synod/security/callers", "callers.yaml\n");
+        assertThat(AotContext.shape(configTree())).isEmpty();
+
+        write("management/server/port", "7173\n");
+        assertThat(AotContext.shape(configTree())).contains(Shape.SECURED);
+
+        write("synod/archive/url", "h2\n");
+        assertThat(AotContext.shape(configTree())).isEmpty();
     }
 
     private void write(String name, String content) throws IOException {
