@@ -75,10 +75,14 @@ final class AuditFile implements AutoCloseable {
         rolling.keep(settings.size().toBytes() / FILES * (FILES - 2), (int) Math.max(1, settings.age().toDays()));
         written.setRollingPolicy(rolling);
         written.start();
-        writer.start();
         if (!written.isStarted()) {
             LOG.error("audit log cannot be written file={}", file);
         }
+    }
+
+    /** Starts the thread that writes. The caller must then call {@link #close}. */
+    void startWriting() {
+        writer.start();
     }
 
     private EchoEncoder<String> start(EchoEncoder<String> encoder) {

@@ -159,6 +159,12 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
                 : List.of();
     }
 
+    /** Not in the constructor: if the start fails before this call, Tomcat does not call {@link #destroy} either. */
+    @Override
+    public void init() {
+        file.ifPresent(AuditFile::startWriting);
+    }
+
     @Override
     public void destroy() {
         file.ifPresent(AuditFile::close);

@@ -28,7 +28,9 @@ class AuditFileTest {
     private Path directory;
 
     private AuditFile open(Path path, DataSize size) {
-        return new AuditFile(path, new AuditSettings(Optional.of(path), true, size, Duration.ofDays(2)));
+        var file = new AuditFile(path, new AuditSettings(Optional.of(path), true, size, Duration.ofDays(2)));
+        file.startWriting();
+        return file;
     }
 
     @Test

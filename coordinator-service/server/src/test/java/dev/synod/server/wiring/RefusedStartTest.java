@@ -1,0 +1,46 @@
+package dev.synod.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.server.SynodServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a real process prints if its start fails after the web server has begun. */
+@Timeout(120)
+class RefusedStartTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aBadCallersFileIsReportedWithoutAWarningOfTomcat() throws Exception {
+        var callers = Files.writeString(directory.resolve("callers.yaml"), "callers: nobody\n");
+        var output = directory.resolve("output");
+        var server = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        SynodServer.class.getName(),
+                        "server",
+                        "--server.port=0",
+                        "--synod.node.data-dir=" + directory.resolve("data"),
+                        "--synod.security.callers=" + callers)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(server.waitFor()).isEqualTo(78);
+        } finally {
+            server.destroyForcibly();
+        }
+
+        assertThat(Files.readString(output))
+                .contains("synod: synod.security.callers is " + callers + ", but ")
+                .doesNotContain("WARN", "ERROR", "synod-audit");
+    }
+}
