@@ -204,7 +204,7 @@ public class RestConfiguration {
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
         registration.setEnabled(server.getAddress() != null
                 && server.getAddress().isLoopbackAddress()
-                && !environment.containsProperty("synod.security.callers"));
+                && !environment.containsProperty(ApiSecurityConfiguration.FILE));
         return registration;
     }
 
@@ -239,7 +239,7 @@ public class RestConfiguration {
         if (localRequests.isEnabled()) {
             filters.add(Objects.requireNonNull(localRequests.getFilter()));
         }
-        if (context.getEnvironment().containsProperty("synod.security.callers")) {
+        if (context.getEnvironment().containsProperty(ApiSecurityConfiguration.FILE)) {
             filters.add(context.getBean(DirectAuthorization.class)); // without it, the instance must not start
         }
         return new DirectRequests(

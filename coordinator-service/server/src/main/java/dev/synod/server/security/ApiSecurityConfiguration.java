@@ -12,5 +12,5 @@ import org.springframework.context.annotation.Import;
 public class ApiSecurityConfiguration {
 
     /** The API requires authentication if this is set. */
-    static final String FILE = "synod.security.callers";
+    public static final String FILE = "synod.security.callers";
 }
