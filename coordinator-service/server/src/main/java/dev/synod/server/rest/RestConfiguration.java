@@ -282,9 +282,12 @@ public class RestConfiguration {
             JsonMapper mapper,
             MeterRegistry registry,
             RequestMeters meters,
-            ObjectProvider<DirectRequests> direct) {
+            ObjectProvider<DirectRequests> direct,
+            ObjectProvider<DirectAuthorization> authorization) {
+        var callers = SingletonSupplier.of(() -> Optional.ofNullable(authorization.getIfAvailable()));
         return tomcat -> {
-            var admission = new Admission(limits, mapper);
+            var admission = new Admission(
+                    limits, mapper, request -> callers.obtain().map(known -> known.isKnown(request)).orElse(true));
             FunctionCounter.builder("synod.http.refused", admission, Admission::refused)
                     .description("requests that were refused before they were read, because of too many others")
                     .register(registry);

@@ -70,18 +70,36 @@ final class CallerAuthentication implements AuthenticationManager {
 
     /** Empty if the token is not valid, or if only the callers file or an issuer can tell. Waits for neither. */
     Optional<Authentication> authenticateAtOnce(String secret) {
+        return bearingAtOnce(secret).flatMap(this::knownAtOnce);
+    }
+
+    /** Empty for a JWT that only its issuer can verify. */
+    private Optional<Proofs> bearingAtOnce(String secret) {
         var hash = TokenHash.shown(secret);
         return isJwt(secret)
                 ? verified.find(hash, Instant.now())
                         .map(token -> bearing(hash, Optional.of(token)))
                         .filter(proofs -> proofs.isValid().test(Instant.now()))
-                        .flatMap(this::knownAtOnce)
-                : knownAtOnce(bearing(hash, Optional.empty()));
+                : Optional.of(bearing(hash, Optional.empty()));
     }
 
     /** The same for a certificate that a handshake has accepted. */
     Optional<Authentication> authenticateAtOnce(List<X509Certificate> chain) {
         return knownAtOnce(presenting(chain));
+    }
+
+    /** Whether the token was a caller's when the file was read last. That is enough for a place, but for no right. */
+    boolean wasKnown(String secret) {
+        return bearingAtOnce(secret).filter(this::wasKnown).isPresent();
+    }
+
+    /** The same for a certificate that a handshake has accepted. */
+    boolean wasKnown(List<X509Certificate> chain) {
+        return wasKnown(presenting(chain));
+    }
+
+    private boolean wasKnown(Proofs proofs) {
+        return file.lastRead().authenticate(proofs.credentials(), Instant.now()) instanceof CallerLookup.Known;
     }
 
     private Optional<Authentication> knownAtOnce(Proofs proofs) {

@@ -73,6 +73,11 @@ public final class CallersFile {
         return System.nanoTime() - lastLook.get() < LOOK_EVERY ? Optional.of(seen.callers()) : Optional.empty();
     }
 
+    /** The callers as they were read last, also if the file may have changed since. */
+    Callers lastRead() {
+        return seen.callers();
+    }
+
     /** Reloads the file if it has changed. Only one thread does this; the others use the present callers. */
     void look() {
         Seen before = seen;

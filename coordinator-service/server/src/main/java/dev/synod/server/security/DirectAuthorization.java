@@ -59,6 +59,20 @@ public final class DirectAuthorization implements DirectFilter {
         }
     }
 
+    /** Whether a request seems to come from a known caller. It never blocks, and authenticates nobody. */
+    public boolean isKnown(HttpServletRequest request) {
+        try {
+            var token = tokens.resolve(request);
+            if (token != null) {
+                return callers.wasKnown(token);
+            }
+            return request.getAttribute(SSLSupport.CERTIFICATE_KEY) instanceof X509Certificate[] chain
+                    && callers.wasKnown(List.of(chain));
+        } catch (AuthenticationException refused) {
+            return false;
+        }
+    }
+
     /** If a request has a token, its certificate does not count. */
     private Optional<Authentication> authenticate(HttpServletRequest request) {
         var token = tokens.resolve(request);

@@ -4,6 +4,7 @@ import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static dev.synod.server.rest.CallersUnderTest.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.rest.http.TakenPlaces;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.tls.Authority;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,6 +32,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.oauth2.jwt.BadJwtException;
@@ -66,6 +68,9 @@ class SecuredRequestsTest {
 
     @Autowired
     private ScriptedCoordinator coordinator;
+
+    @Autowired
+    private WebServerApplicationContext server;
 
     private final String lock = "/v1/locks/" + Http.unique("shop");
     private final Gathering wire = new Gathering();
@@ -137,6 +142,19 @@ class SecuredRequestsTest {
         onTheLoop(request("DELETE " + lock + "/holds/a", credentials, ""), 204);
         onTheLoop(request("POST /v1/sessions/" + session + "/keep-alive", credentials, ""), 200);
         onTheLoop(request("POST /v1/topics/shop/events", credentials, event(session, 10)), 201);
+    }
+
+    /** With TLS, Tomcat refuses the stranger. {@link ReservedPlacesTest} has plain connections. */
+    @ParameterizedTest
+    @ValueSource(strings = {TOKEN, "Authorization: Bearer a.signed.jwt\r\n", ""})
+    void givesTheReservedPlacesOnlyToKnownCallers(String credentials) {
+        String keepAlive = "POST /v1/sessions/" + session + "/keep-alive";
+        client.ask(request(keepAlive, credentials, "")); // a JWT counts only when it has been verified once
+        try (var _ = TakenPlaces.exceptTheReserved(server)) {
+            assertThat(client.ask(request(keepAlive, credentials + UNUSUAL, ""))).startsWith("HTTP/1.1 200");
+            assertThat(client.ask(request(keepAlive, "Authorization: Bearer a.forged.jwt\r\n", "")))
+                    .startsWith("HTTP/1.1 503");
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.synod.server.rest.http;
 import com.netflix.concurrency.limits.limit.AIMDLimit;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,11 +42,19 @@ public final class Admission {
 
     private final LongAdder refused = new LongAdder();
     private final HeapLimits limits;
+    private final Predicate<HttpServletRequest> isKnown;
     private final AIMDLimit ordinary;
     private final byte[] refusal;
 
+    /** For a port at which nobody authenticates. */
     public Admission(HeapLimits limits, JsonMapper mapper) {
+        this(limits, mapper, request -> true);
+    }
+
+    /** @param isKnown whether a request comes from a known caller, by its header; it must not block */
+    public Admission(HeapLimits limits, JsonMapper mapper, Predicate<HttpServletRequest> isKnown) {
         this.limits = limits;
+        this.isKnown = isKnown;
         int most = RequestPriority.ORDINARY.share(limits.requests());
         ordinary = AIMDLimit.newBuilder()
                 .timeout(SLOW.toNanos(), TimeUnit.NANOSECONDS)
@@ -75,6 +85,19 @@ public final class Admission {
     private int most(RequestPriority priority) {
         int share = priority.share(limits.requests());
         return priority == RequestPriority.ORDINARY ? Math.min(share, ordinary.getLimit() + keeping.get()) : share;
+    }
+
+    /**
+     * The priority that a request gets. Anybody can write the first line of a keep-alive, so the last places need known
+     * credentials. Those are checked only if no other place is left.
+     *
+     * @param claimed the priority of its first line
+     * @param coming how many others will soon take a place
+     */
+    RequestPriority priority(RequestPriority claimed, HttpServletRequest request, int coming) {
+        var lower = RequestPriority.UNAUTHENTICATED;
+        boolean needsReservedPlace = claimed.compareTo(lower) > 0 && places.taken() + coming >= most(lower);
+        return needsReservedPlace && !isKnown.test(request) ? lower : claimed;
     }
 
     /**

@@ -38,11 +38,12 @@ public final class AdmissionValve extends ValveBase {
             getNext().invoke(request, response);
             return;
         }
-        var priority = RequestPriority.of(
+        var claimed = RequestPriority.of(
                 Objects.requireNonNullElse(request.getMethod(), ""),
                 Objects.requireNonNullElse(request.getRequestURI(), ""),
                 Objects.requireNonNullElse(request.getQueryString(), ""));
         processor.beginRequest();
+        var priority = admission.priority(claimed, request, 0);
         var connection = processor.connection();
         boolean isAdmitted = processor.isSending()
                 ? admission.enterLarge(connection, processor.bodyBytes())

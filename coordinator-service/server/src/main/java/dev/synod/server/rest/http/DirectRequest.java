@@ -39,11 +39,11 @@ final class DirectRequest extends HttpServletRequestWrapper {
     private final String method;
     private final String path;
     private final @Nullable String query;
-    private final RequestPriority priority;
     private final byte[] body;
     private final String header;
     private final Map<String, Object> attributes = new HashMap<>(8);
 
+    private RequestPriority priority;
     private @Nullable String remoteAddr;
     private Optional<SSLSupport> tls = Optional.empty();
 
@@ -146,6 +146,11 @@ final class DirectRequest extends HttpServletRequestWrapper {
 
     RequestPriority priority() {
         return priority;
+    }
+
+    /** Lowers the priority if only a known caller may have it now. */
+    void checkPriority(Admission admission, int coming) {
+        priority = admission.priority(priority, this, coming);
     }
 
     byte[] body() {

@@ -179,6 +179,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             int missing = arrived.map(RequestFrame::missingBytes).orElse(0);
             return missing == 0 ? Optional.of(Kind.UNKNOWN) : admitLarge(socket, missing);
         }
+        request.get().checkPriority(admission.orElseThrow(), coming.whole());
         if (lacksPlace(request.get(), coming.whole())) {
             queueOrRefuse(socket, request.get(), hasReturned);
             return Optional.empty();

@@ -10,6 +10,8 @@ enum RequestPriority {
     /** Waits for a change: it can as well wait at its client. */
     WAITING(3),
     ORDINARY(4),
+    /** Would be more important, but comes from no known caller: a probe, a scrape, or a stranger. */
+    UNAUTHENTICATED(5),
     /** Keeps something alive, or ends it: without these requests, the others need even more. */
     KEEPING(7),
     /** Health, metrics, and what operators ask and do. */

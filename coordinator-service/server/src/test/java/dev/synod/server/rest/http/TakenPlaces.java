@@ -59,6 +59,16 @@ public final class TakenPlaces implements AutoCloseable {
         return places;
     }
 
+    /** Takes three quarters of the places. The rest is for keep-alives and operators. */
+    public static TakenPlaces exceptTheReserved(WebServerApplicationContext context) {
+        var places = new TakenPlaces(admission(context));
+        while (places.taken.size() < places.admission.limits().requests() * 3 / 4) {
+            places.taken.add(new ServedConnection(() -> null));
+            places.admission.enter(places.taken.getLast(), RequestPriority.OPERATING);
+        }
+        return places;
+    }
+
     /** Whether a large request has a place. It still has it for a moment after its answer. */
     public static boolean hasLargeRequests(WebServerApplicationContext context) {
         return admission(context).isBusyWithLarge(1_000_000);
