@@ -21,7 +21,6 @@ record Program(String name) {
             assertThat(process.waitFor()).as(said).isZero();
             return said;
         } catch (IOException absent) {
-            System.out.println("skipped: no " + name + " on the PATH");
             return Assumptions.abort("no " + name + " on the PATH");
         }
     }

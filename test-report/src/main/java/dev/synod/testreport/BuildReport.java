@@ -49,12 +49,18 @@ public final class BuildReport {
         int failed = all.stream().mapToInt(ClassTimes::failed).sum();
         System.out.println("All classes took " + cpuMillis(all) / 1000 + " s of CPU time");
         System.out.println("\n" + (all.stream().mapToInt(ClassTimes::tests).sum() - failed) + " passed, " + failed
-                + " failed");
+                + " failed" + skipped(all));
         if (byDefault && !tooSlow(all).isEmpty()) {
             tooSlow(all).forEach(one -> System.out.println(one.name() + " takes more than "
                     + limitMillis(all) / 1000 + " s. Tag it \"long\", or give the reason with @Slow."));
             System.exit(1);
         }
+    }
+
+    /** Names the classes with skipped tests; empty if there are none. */
+    static String skipped(List<ClassTimes> all) {
+        var names = all.stream().filter(one -> one.skipped() > 0).map(ClassTimes::name).toList();
+        return names.isEmpty() ? "" : "; skipped tests in " + String.join(", ", names);
     }
 
     static List<ClassTimes> tooSlow(List<ClassTimes> all) {

@@ -30,6 +30,7 @@ public final class ClassReporter implements TestExecutionListener {
         private double cpuMillis;
         private int tests;
         private int failed;
+        private final List<String> skipped = new ArrayList<>();
     }
 
     private final PrintStream console;
@@ -66,7 +67,9 @@ public final class ClassReporter implements TestExecutionListener {
         if (current.isEmpty()) {
             return;
         }
-        if (identifier.isTest()) {
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+            current.get().skipped.add(why(result));
+        } else if (identifier.isTest()) {
             current.get().tests++;
         }
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
@@ -88,9 +91,11 @@ public final class ClassReporter implements TestExecutionListener {
                 .map(source -> ((ClassSource) source).getJavaClass().getAnnotation(Slow.class))
                 .map(Slow::value)
                 .orElse("");
-        var times = new ClassTimes(name, done.tests, done.failed, wallMillis, Math.round(done.cpuMillis), reason);
+        var times = new ClassTimes(
+                name, done.tests, done.failed, done.skipped.size(), wallMillis, Math.round(done.cpuMillis), reason);
         ended.add(times);
         console.println(times.line());
+        done.skipped.stream().distinct().forEach(why -> console.println("  skipped: " + why));
     }
 
     /** Divides CPU time equally between classes that run at the same time: it cannot be measured for each. */
@@ -118,12 +123,15 @@ public final class ClassReporter implements TestExecutionListener {
                 .filter(MethodSource.class::isInstance)
                 .map(source -> "#" + ((MethodSource) source).getMethodName())
                 .orElse("");
-        var why = result.getThrowable()
+        return "FAILED " + name + method + " (" + identifier.getDisplayName() + "): " + why(result) + "\n  repeat it: "
+                + command(name.substring(name.lastIndexOf('.') + 1), method);
+    }
+
+    private static String why(TestExecutionResult result) {
+        return result.getThrowable()
                 .map(thrown -> Optional.ofNullable(thrown.getMessage()).orElse(thrown.toString()).strip())
                 .map(message -> message.lines().findFirst().orElse(""))
                 .orElse("");
-        return "FAILED " + name + method + " (" + identifier.getDisplayName() + "): " + why + "\n  repeat it: "
-                + command(name.substring(name.lastIndexOf('.') + 1), method);
     }
 
     private static String command(String name, String method) {

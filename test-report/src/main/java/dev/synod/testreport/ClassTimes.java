@@ -11,12 +11,14 @@ import java.util.Locale;
 /**
  * The time that one test class took.
  *
+ * @param tests how many ran to their end
+ * @param skipped how many gave up, for example because a program is missing; a whole class counts as one
  * @param wallMillis from its start to its end
  * @param cpuMillis CPU time of the JVM and of the processes that it started, divided equally between classes that ran
  *     at the same time
  * @param reason the value of {@link Slow}; empty if the class does not have it
  */
-record ClassTimes(String name, int tests, int failed, long wallMillis, long cpuMillis, String reason) {
+record ClassTimes(String name, int tests, int failed, int skipped, long wallMillis, long cpuMillis, String reason) {
 
     /** The folder in each module where the times are written for {@link BuildReport}. */
     static final Path FOLDER = Path.of("target", "test-times");
@@ -27,12 +29,19 @@ record ClassTimes(String name, int tests, int failed, long wallMillis, long cpuM
     String line() {
         return String.format(
                 Locale.ROOT,
-                "%-6s %5d tests %7.1f s  CPU %6.1f s  %s",
-                failed == 0 ? "ok" : "FAILED",
+                "%-7s%5d tests %7.1f s  CPU %6.1f s  %s",
+                verdict(),
                 tests,
                 wallMillis / 1000.0,
                 cpuMillis / 1000.0,
                 name);
+    }
+
+    private String verdict() {
+        if (failed > 0) {
+            return "FAILED";
+        }
+        return tests == 0 && skipped > 0 ? "skipped" : "ok";
     }
 
     /** Replaces the contents of {@code file}. */
@@ -43,6 +52,7 @@ record ClassTimes(String name, int tests, int failed, long wallMillis, long cpuM
                         one.name,
                         "" + one.tests,
                         "" + one.failed,
+                        "" + one.skipped,
                         "" + one.wallMillis,
                         "" + one.cpuMillis,
                         one.reason))
@@ -63,9 +73,10 @@ record ClassTimes(String name, int tests, int failed, long wallMillis, long cpuM
                     parts[0],
                     Integer.parseInt(parts[1]),
                     Integer.parseInt(parts[2]),
-                    Long.parseLong(parts[3]),
+                    Integer.parseInt(parts[3]),
                     Long.parseLong(parts[4]),
-                    parts[5]));
+                    Long.parseLong(parts[5]),
+                    parts[6]));
         }
         return all;
     }

@@ -18,10 +18,10 @@ class BuildReportTest {
 
     @Test
     void aClassIsTooSlowIfBothItsTimesAreAndItDoesNotSayWhy() {
-        var quick = new ClassTimes("Quick", 1, 0, 60_000, 60_000, "");
-        var waits = new ClassTimes("OnABusyMachine", 1, 0, 90_000, 8_000, "");
-        var slow = new ClassTimes("Slow", 1, 0, 61_000, 60_001, "");
-        var allowed = new ClassTimes("Allowed", 1, 0, 61_000, 61_000, "only it holds the promise");
+        var quick = new ClassTimes("Quick", 1, 0, 0, 60_000, 60_000, "");
+        var waits = new ClassTimes("OnABusyMachine", 1, 0, 0, 90_000, 8_000, "");
+        var slow = new ClassTimes("Slow", 1, 0, 0, 61_000, 60_001, "");
+        var allowed = new ClassTimes("Allowed", 1, 0, 0, 61_000, 61_000, "only it holds the promise");
 
         assertThat(BuildReport.tooSlow(List.of(quick, waits, slow, allowed))).containsExactly(slow);
     }
@@ -29,8 +29,8 @@ class BuildReportTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aSlowerMachineFindsTheSameClassTooSlow(int slowdown) {
-        var slow = new ClassTimes("Slow", 1, 0, 70_000L * slowdown, 70_000L * slowdown, "");
-        var usual = new ClassTimes("Usual", 1, 0, 30_000L * slowdown, 30_000L * slowdown, "");
+        var slow = new ClassTimes("Slow", 1, 0, 0, 70_000L * slowdown, 70_000L * slowdown, "");
+        var usual = new ClassTimes("Usual", 1, 0, 0, 30_000L * slowdown, 30_000L * slowdown, "");
         var all = new ArrayList<>(Collections.nCopies(35, usual));
         all.add(slow);
 

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +40,43 @@ class ClassReporterTest {
         }
     }
 
+    static class PartlySkipped {
+
+        @Test
+        void passes() {}
+
+        @Test
+        void lacksAProgram() {
+            Assumptions.abort("no helm on the PATH");
+        }
+    }
+
+    static class WhollySkipped extends PartlySkipped {
+
+        @BeforeAll
+        static void lacksAnEngine() {
+            Assumptions.abort("no engine");
+        }
+    }
+
     @Test
-    void tellsOfAClassInOneLineAndHowToRepeatWhatFailed(@TempDir Path times) throws IOException {
+    void aSkippedTestDoesNotCountAsPassed(@TempDir Path times) throws IOException {
+        var lines = run(PartlySkipped.class, times);
+
+        assertThat(lines.get(0)).startsWith("ok         1 tests");
+        assertThat(lines.get(1)).isEqualTo("  skipped: no helm on the PATH");
+        assertThat(BuildReport.skipped(ClassTimes.read(times.resolve("units.tsv")))).endsWith("$PartlySkipped");
+    }
+
+    @Test
+    void aSkippedClassIsNotOk(@TempDir Path times) {
+        var lines = run(WhollySkipped.class, times);
+
+        assertThat(lines.get(0)).startsWith("skipped    0 tests");
+        assertThat(lines.get(1)).isEqualTo("  skipped: no engine");
+    }
+
+    private static List<String> run(Class<?> tests, Path times) {
         var printed = new ByteArrayOutputStream();
         var console = new PrintStream(printed, true, StandardCharsets.UTF_8);
         var withoutOthers =
@@ -47,11 +85,16 @@ class ClassReporterTest {
         LauncherFactory.create(withoutOthers)
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(Example.class))
+                                .selectors(selectClass(tests))
                                 .build(),
                         new ClassReporter(console, times));
+        return printed.toString(StandardCharsets.UTF_8).lines().toList();
+    }
 
-        var lines = printed.toString(StandardCharsets.UTF_8).lines().toList();
+    @Test
+    void tellsOfAClassInOneLineAndHowToRepeatWhatFailed(@TempDir Path times) throws IOException {
+        var lines = run(Example.class, times);
+
         assertThat(lines).hasSize(3);
         assertThat(lines.get(0))
                 .startsWith("FAILED     3 tests")

@@ -38,7 +38,7 @@ class PrometheusIT {
     private static final Duration SCRAPED = Duration.ofSeconds(40);
 
     /** Between a meter and a limit in an alert. Without it, the expression has a value in a healthy cluster too. */
-    private static final String LIMIT = " *(==|>|<) *[0-9][0-9. *]*";
+    private static final String LIMIT = " *(==|>=?|<=?) *[0-9][0-9. *]*";
 
     private final ClusterOfProcesses cluster;
     private final InstanceProcess node;
@@ -79,7 +79,6 @@ class PrometheusIT {
         try {
             prometheus = Optional.of(command.start());
         } catch (IOException noPrometheus) {
-            System.out.println("skipped: no prometheus on the PATH, so nothing has scraped the cluster");
             Assumptions.abort("no prometheus on the PATH");
         }
         cluster.start();
