@@ -278,8 +278,8 @@ final class VotingRight {
                     + " it has learned what was chosen since. The other nodes must run for that");
         }
         if (isReplaced()) {
-            return Optional.of("its disk is new, but the cluster knows node " + self + " by another disk. Start it with"
-                    + " synod.node.on-damage=replace, so that it takes the place of the lost one under a new id. It"
+            return Optional.of("its disk is new, but the cluster knows node " + self + " by another disk. If it runs"
+                    + " with synod.node.on-damage=replace, it takes the place of the lost one under a new id. It"
                     + " then ends once, and gets that id at its next start");
         }
         if (!isFounding()) {

@@ -260,6 +260,7 @@ class CommandLineIT {
         assertThat(run("sessions", session).said()).containsPattern("lock +listed +of-listed-");
         assertThat(run("locks", "break", "listed", "--reason", "test").exitCode()).isZero();
         assertThat(run("locks", "listed").said()).startsWith("Nobody holds the lock listed");
+        assertThat(run("locks", "break", "listed", "--reason", "test").said()).startsWith("Nobody held the lock");
         assertThat(run("sessions", "end", session, "--reason", "test").exitCode()).isZero();
         assertThat(run("sessions", session).said()).contains("410 session-expired");
     }
@@ -289,6 +290,7 @@ class CommandLineIT {
     void aJobIsPausedForAReasonAndResumed() {
         var paused = run("pause", "billing.invoices", "--reason", "the printer is on fire");
         assertThat(paused.exitCode()).as(paused.said()).isZero();
+        assertThat(paused.said()).contains("This job has no runs");
 
         assertThat(run("jobs", "--prefix", "billing.").said())
                 .containsPattern("billing.invoices +- +- +\\S+ +the printer is on fire");

@@ -87,12 +87,16 @@ class LastingIT {
         var snapshot = Verb.run("snapshot", file, "--url", cluster.node(2).url());
         assertThat(snapshot.exitCode()).as(snapshot.said()).isZero();
         assertThat(snapshot.said()).contains("the state through slot");
+        assertThat(Verb.run("snapshot", file + ".missing/x", "--url", cluster.node(2).url()).said())
+                .contains("its directory does not exist");
 
         try (var restored = new ClusterOfProcesses("restored", 3)) {
             for (int id = 1; id <= 3; id++) {
                 var restore = restore(file, restored.dataOf(id), id, restored.members());
                 assertThat(restore.exitCode()).as(restore.said()).isZero();
             }
+            assertThat(restore(file, restored.dataOf(1), 1, restored.members()).said())
+                    .contains("Set --data-dir to an empty or a new directory");
             restored.start();
             var kept = restored.node(3).get("/v1/locks/kept");
             assertThat(kept.number("fencingToken")).isEqualTo(token);

@@ -16,6 +16,7 @@ import dev.synod.server.ops.CertificateProblems;
 import dev.synod.server.ops.ClusterHealth;
 import dev.synod.server.ops.CounterMetrics;
 import dev.synod.server.ops.LoopHealth;
+import dev.synod.server.ops.MemberProblems;
 import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.ops.SizeMetrics;
 import dev.synod.server.ops.StatusMetrics;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -178,6 +180,13 @@ class NodeBeans {
     }
 
     @Bean
+    MemberProblems memberProblems(Node node, OpenedJournal opened) {
+        var plan = opened.plan();
+        boolean isVoter = plan.role() == NodeConfiguration.Role.VOTER;
+        return new MemberProblems(isVoter ? plan.members().addresses().keySet() : Set.of(), node::status);
+    }
+
+    @Bean
     StatusMetrics standingMeters(Node node) {
         return new StatusMetrics(node::status);
     }
@@ -203,10 +212,12 @@ class NodeBeans {
     @Bean
     StatusReporter standingWatch(Node node, StatusMetrics meters, OpenedJournal opened, Shutdown shutdown) {
         var window = new EventRetention(node, opened.plan().window());
+        var members = memberProblems(node, opened);
         var removal = new RemovedNodeCheck(opened.plan(), node::status, shutdown);
         return new StatusReporter(node::status, meters, () -> {
             window.look();
             removal.look();
+            members.look();
         });
     }
 

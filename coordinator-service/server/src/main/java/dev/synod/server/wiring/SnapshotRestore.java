@@ -57,7 +57,8 @@ public final class SnapshotRestore implements SnapshotTools {
                 | DamagedJournalException
                 | JournalFailedException
                 | IllegalArgumentException refused) {
-            throw new Refusal(String.valueOf(refused.getMessage()), refused);
+            var sentence = String.valueOf(refused.getMessage()).replace("synod.node.data-dir", "--data-dir");
+            throw new Refusal(sentence, refused);
         }
     }
 

@@ -69,7 +69,30 @@ class PrintedAnswersTest {
         assertThat(instance.run("locks", "break", "ledger").exitCode()).isEqualTo(2);
         assertThat(instance.requests()).isEmpty();
         assertThat(instance.run("locks", "break", "ledger", "--reason=it hangs").exitCode()).isZero();
-        assertThat(instance.requests()).containsExactly("DELETE /v1/locks/ledger?reason=it%20hangs");
+        assertThat(instance.requests())
+                .containsExactly("GET /v1/locks/ledger", "DELETE /v1/locks/ledger?reason=it%20hangs");
+    }
+
+    @Test
+    void aMistypedNameDoesNotLookLikeABrokenLock() {
+        instance.answers("DELETE /v1/locks/", "{}")
+                .answers("GET /v1/locks/ledger", ledger)
+                .answers("GET /v1/locks/legder", "{\"holders\":[]}")
+                .answers("GET /v1/locks/secret", "403 {\"type\":\"urn:synod:error:forbidden\"}");
+
+        assertThat(instance.run("locks", "break", "ledger", "--reason=x").said()).startsWith("Broke the lock ledger.");
+        assertThat(instance.run("locks", "break", "legder", "--reason=x").said()).contains("Is its name right?");
+        assertThat(instance.run("locks", "break", "secret", "--reason=x").said()).startsWith("Broke the lock secret.");
+    }
+
+    @Test
+    void aPauseSaysIfTheJobHasNeverRun() {
+        instance.answers("PUT /v1/jobs/", "{}")
+                .answers("GET /v1/jobs/invoices/runs", "{\"runs\":[{}]}")
+                .answers("GET /v1/jobs/invoice/runs", "{\"runs\":[]}");
+
+        assertThat(instance.run("pause", "invoices", "--reason=x").said().strip()).isEqualTo("paused invoices");
+        assertThat(instance.run("pause", "invoice", "--reason=x").said()).contains("Is its name right?");
     }
 
     /** Only a refusal means that nothing has changed. */
@@ -105,7 +128,7 @@ class PrintedAnswersTest {
         var broken = instance.runWithUrlAt(1, "locks", "break", "ledger", "--reason=test");
 
         assertThat(broken.exitCode()).as(broken.said()).isZero();
-        assertThat(instance.requests()).containsExactly("DELETE /v1/locks/ledger?reason=test");
+        assertThat(instance.requests()).containsExactly("GET /v1/locks/ledger", "DELETE /v1/locks/ledger?reason=test");
     }
 
     /** Else a copied command would break the lock of another cluster. */

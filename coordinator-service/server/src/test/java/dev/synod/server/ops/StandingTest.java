@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -167,6 +168,21 @@ class StandingTest {
             log.look();
 
             assertThat(output.toString()).doesNotContain("node=2");
+        }
+
+        @Test
+        void warnsOnceOfNamedMembersThatTheClusterNeverHad(CapturedOutput output) {
+            var named = new MemberProblems(Set.of(new NodeId(1), new NodeId(3), new NodeId(5)), () -> now);
+            named.look();
+            assertThat(named.problems()).as("before it is ready").isEmpty();
+
+            now = membership(FOLLOWING, FOUNDERS.without(new NodeId(3)), true);
+            named.look();
+            named.look();
+
+            assertThat(output.toString()).containsOnlyOnce("names the nodes [5], but they do not vote");
+            now = membership(FOLLOWING, FOUNDERS.with(new NodeId(5), Member.voter("e:1")), true);
+            assertThat(named.problems()).isEmpty();
         }
 
         @Test

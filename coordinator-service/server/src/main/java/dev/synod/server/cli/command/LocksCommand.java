@@ -107,8 +107,12 @@ public final class LocksCommand extends ListingCommand {
 
         @Override
         public Integer call() throws IOException {
-            instance().delete("/v1/locks/" + encoded(lock) + "?reason=" + encoded(reason), WITHIN).orRefuse();
-            out().println("Nobody holds the lock " + lock + " now.");
+            var path = "/v1/locks/" + encoded(lock);
+            var before = instance().get(path, WITHIN); // the caller may lack the right to read it
+            instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
+            out().println(before.ok() && before.json().path("holders").isEmpty()
+                    ? "Nobody held the lock " + lock + ". Is its name right? synod locks lists those that are held."
+                    : "Broke the lock " + lock + ".");
             return 0;
         }
     }

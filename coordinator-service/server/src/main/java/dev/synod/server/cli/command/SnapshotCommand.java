@@ -5,6 +5,7 @@ import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -59,6 +60,8 @@ public final class SnapshotCommand extends InstanceCommand {
             return 0;
         } catch (SnapshotTools.Refusal notWhole) {
             return failed(ExitCode.FAILED, String.valueOf(notWhole.getMessage()));
+        } catch (NoSuchFileException missing) {
+            return failed(ExitCode.FAILED, file + " cannot be written: its directory does not exist. Create it first");
         } catch (IOException unwritable) {
             return failed(ExitCode.FAILED, file + " cannot be written: " + unwritable);
         }
