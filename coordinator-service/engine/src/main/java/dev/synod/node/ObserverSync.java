@@ -54,6 +54,7 @@ final class ObserverSync {
     private final Set<NodeId> silent = new TreeSet<>();
 
     private boolean isAnswered;
+    private boolean isRequestDue;
     private long toldAt;
     private long askedAt;
     private int redirects;
@@ -91,7 +92,7 @@ final class ObserverSync {
             }
             // The first request may be lost, because there is no connection yet. So until a source answers, the node
             // asks at each heartbeat.
-            if (now - askedAt >= (isAnswered ? HEARTBEATS_BETWEEN_REQUESTS : 1) * heartbeat) {
+            if (isRequestDue || now - askedAt >= (isAnswered ? HEARTBEATS_BETWEEN_REQUESTS : 1) * heartbeat) {
                 redirects = 0;
                 ask(now);
             }
@@ -127,10 +128,6 @@ final class ObserverSync {
         }
         source.ifPresent(node -> addresses.put(node, candidateSources().getOrDefault(node, ""))); // it may be removed
         toldAt = now;
-        askAtNextHeartbeat(now);
-    }
-
-    private void askAtNextHeartbeat(long now) {
         askedAt = now - HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
 
@@ -157,6 +154,7 @@ final class ObserverSync {
 
     private void ask(long now) {
         askedAt = now;
+        isRequestDue = false;
         source.ifPresent(node -> {
             connect();
             var disk = Optional.of(ports.journal().disk()).filter(mine -> ports.journal().isPersistent());
@@ -213,7 +211,7 @@ final class ObserverSync {
         var president = news.presidency().map(Ballot::node).filter(node -> !node.equals(settings.self()));
         if (isMember() && !consensus.isVoter() && president.isPresent() && !president.get().equals(from)) {
             source = president; // only the president can let this member vote
-            askAtNextHeartbeat(now); // two nodes may each take the other for the president
+            isRequestDue = true; // not at once: two nodes may each take the other for the president
         }
         return true;
     }

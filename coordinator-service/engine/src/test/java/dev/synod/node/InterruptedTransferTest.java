@@ -106,6 +106,21 @@ class InterruptedTransferTest {
         assertThat(requests).isLessThan(REQUESTS_IN_A_STEP);
     }
 
+    /** News of slots that the node lacks causes a request too, and each request causes news. */
+    @Test
+    void norAreTheyIfTheyKnowMoreThanTheNode() {
+        returnEmptyWithoutGettingASnapshot();
+        requests = 0;
+
+        for (int round = 0; round < 50; round++) {
+            tellVoter(president, third, new Slot(5));
+            tellVoter(third, president, new Slot(5));
+        }
+        table.settle();
+
+        assertThat(requests).isLessThan(REQUESTS_IN_A_STEP);
+    }
+
     private void returnEmptyWithoutGettingASnapshot() {
         lost = Part.class::isInstance;
         table.loseDisk(voter);
@@ -114,7 +129,11 @@ class InterruptedTransferTest {
     }
 
     private void tellVoter(NodeId from, NodeId presiding) {
-        var news = new PresidentNews(Optional.of(new Ballot(1, presiding)), Slot.ZERO, 0);
+        tellVoter(from, presiding, Slot.ZERO);
+    }
+
+    private void tellVoter(NodeId from, NodeId presiding, Slot announced) {
+        var news = new PresidentNews(Optional.of(new Ballot(1, presiding)), announced, 0);
         table.node(voter.number()).received(from, news);
     }
 
