@@ -218,10 +218,10 @@ final class ObserverSync {
 
     /**
      * Notes a message of a voter that takes this node for one too. If no known node answers, because all were replaced
-     * meanwhile, this node learns from that one.
+     * meanwhile, this node learns from that one. The source's message is no answer: it may not hear this node.
      */
     void onVoter(NodeId from, long now) {
-        if (!consensus.isVoter() && needsSource() && isUnanswered(now)) {
+        if (!consensus.isVoter() && needsSource() && isUnanswered(now) && !source.equals(Optional.of(from))) {
             source = Optional.of(from);
             toldAt = now;
             ask(now);

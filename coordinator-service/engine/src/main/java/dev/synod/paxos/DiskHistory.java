@@ -25,6 +25,13 @@ public final class DiskHistory {
 
     private static final int HEARTBEATS_BETWEEN_REPORTS = 10;
 
+    /**
+     * Of so many reports about a disk that is not known as the sender's, one gets no answer. To a node with a new disk,
+     * the answer for its old one looks like such a report, and two nodes would answer each other for ever. A node that
+     * needs an answer asks again.
+     */
+    private static final int UNKNOWN_REPORTS_TO_SKIP_ONE = 100;
+
     private final Voter self;
     private final PaxosNode paxos;
     private final Map<NodeId, Remembered> heard = new TreeMap<>();
@@ -34,6 +41,7 @@ public final class DiskHistory {
     private Ballot opened = Ballot.ZERO;
     private boolean isWhole;
     private int heartbeats;
+    private long unknownReports;
 
     public DiskHistory(NodeId self, DiskId disk, PaxosNode paxos) {
         this.self = new Voter(self, disk);
@@ -96,7 +104,7 @@ public final class DiskHistory {
     /** Handles the report of a voter, or an answer to this node's own. */
     public List<Effect> received(NodeId from, Remembered message) {
         if (!message.disk().equals(self.disk())) {
-            return List.of(new Send(from, latest(from, message)));
+            return answer(from, message);
         }
         if (!isWhole() && message.isMoreThan(paxos.found())) {
             forgotten = forgotten.map(message::with).or(() -> Optional.of(message));
@@ -105,9 +113,10 @@ public final class DiskHistory {
         return List.of();
     }
 
-    private Remembered latest(NodeId from, Remembered reported) {
-        return paxos.isFounded() && paxos.governing().isVoter(from, reported.disk())
-                ? heard.merge(from, reported, Remembered::with)
-                : reported;
+    private List<Effect> answer(NodeId from, Remembered reported) {
+        if (paxos.isFounded() && paxos.governing().isVoter(from, reported.disk())) {
+            return List.of(new Send(from, heard.merge(from, reported, Remembered::with)));
+        }
+        return ++unknownReports % UNKNOWN_REPORTS_TO_SKIP_ONE == 0 ? List.of() : List.of(new Send(from, reported));
     }
 }
