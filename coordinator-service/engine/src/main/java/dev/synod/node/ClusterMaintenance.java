@@ -121,6 +121,7 @@ final class ClusterMaintenance {
 
     void heartbeatDue(long now) {
         heartbeats++;
+        snapshots.downloadsFrom().ifPresent(peer -> sync.onDownload(peer, now));
         sync.heartbeatDue(now);
         if (!canFeed()) {
             observers.forgetReaders();

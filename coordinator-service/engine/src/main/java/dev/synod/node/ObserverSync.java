@@ -228,6 +228,17 @@ final class ObserverSync {
         }
     }
 
+    /**
+     * Stays with the node whose snapshot this one is fetching. On a slow link its news come late, and each other source
+     * would fill the link with its own first part. The download has its own time limit.
+     */
+    void onDownload(NodeId from, long now) {
+        if (needsSource()) {
+            source = Optional.of(from);
+            toldAt = now;
+        }
+    }
+
     /** Asks again if decrees from the source do not follow the known ones, because some were lost. */
     void onGap(NodeId from, Slot first, long now) {
         if (source.equals(Optional.of(from))

@@ -60,6 +60,11 @@ final class SnapshotDownload {
     /** Adds a part if it is the next one. Returns whether it was. */
     boolean take(Part part, long now) {
         if (part.through().equals(through)) {
+            if (part.offset() > 0 && part.offset() < received) {
+                // This node has asked for it twice, so the link is slow. The next part waits behind this copy.
+                setPatience(2 * (now - lastAt));
+                askedAt = now;
+            }
             lastAt = now; // also a copy shows that the link works
         }
         boolean next = part.through().equals(through)
@@ -90,8 +95,8 @@ final class SnapshotDownload {
 
     /**
      * Whether to ask for the next part again. It waits longer each time, and as long as the link needs for a part: a
-     * slow link would be busy with nothing but copies. Copies do not delay this: a peer that gets no request sends the
-     * first part again and again.
+     * slow link would be busy with nothing but copies. Copies of the first part do not delay this: a peer that gets no
+     * request sends it again and again.
      */
     boolean mustRepeat(long now) {
         boolean isDue = now - askedAt > patience;

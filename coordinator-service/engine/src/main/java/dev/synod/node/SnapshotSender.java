@@ -36,6 +36,10 @@ final class SnapshotSender {
     private final LedgerRoom room;
     private final long heartbeat;
     private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
+
+    /** When peers last asked for a part. They get no first part meanwhile: copies of it would fill a slow link. */
+    private final Map<NodeId, Long> fetching = new HashMap<>();
+
     private Optional<Shipping> shipping = Optional.empty();
     private Optional<LearningMember> learner = Optional.empty();
 
@@ -57,6 +61,7 @@ final class SnapshotSender {
     void heartbeatDue(long now, Function<NodeId, Slot> known) {
         shipping = shipping.filter(sent -> now - sent.askedAt() <= HEARTBEATS_TO_KEEP * heartbeat);
         shipping.ifPresent(sent -> sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat));
+        fetching.values().removeIf(at -> now - at > SnapshotService.HEARTBEATS_TO_GIVE_UP * heartbeat);
         learner.ifPresent(member -> member.knows(known.apply(member.node()), now));
         learner.filter(member -> member.silentFor(now) > HEARTBEATS_TO_KEEP * heartbeat)
                 .ifPresent(member -> stalled.add(member.node()));
@@ -69,6 +74,10 @@ final class SnapshotSender {
 
     void endTurn() {
         partsInTurn.clear();
+    }
+
+    void onConnectionLost(NodeId peer) {
+        fetching.remove(peer);
     }
 
     /** Whether a peer may be fetching the snapshot in memory. */
@@ -101,7 +110,7 @@ final class SnapshotSender {
     /** Sends the first part of the snapshot in memory. Returns false if there is none that is new enough. */
     boolean offer(NodeId peer, long now) {
         var usable = shipping.filter(sent -> !sent.snapshot().through().isBelow(consensus.truncated()));
-        usable.ifPresent(sent -> {
+        usable.filter(sent -> !fetching.containsKey(peer)).ifPresent(sent -> {
             long before = sent.to().getOrDefault(peer, now - HEARTBEATS_FOR_FIRST_PART * heartbeat);
             if (now - before >= HEARTBEATS_FOR_FIRST_PART * heartbeat) { // else it is on its way, perhaps slowly
                 send(peer, 0, now);
@@ -113,6 +122,7 @@ final class SnapshotSender {
     /** Sends the first part of this snapshot, which replaces the one in memory. */
     void offer(NodeId peer, Snapshot snapshot, long now) {
         shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>()));
+        fetching.clear();
         send(peer, 0, now);
     }
 
@@ -121,6 +131,9 @@ final class SnapshotSender {
         if (asked.isPresent() && partsInTurn.merge(from, 1, Integer::sum) <= PARTS_IN_A_TURN) {
             if (stalled.remove(from)) {
                 teach(from, asked.get(), 0, now);
+            }
+            if (ask.offset() > 0) {
+                fetching.put(from, now);
             }
             send(from, ask.offset(), now);
         }

@@ -20,7 +20,7 @@ final class SnapshotService {
     private static final int HEARTBEATS_TO_REPEAT = 10;
 
     /** Heartbeat intervals without a part, after which the node cancels the download. A slow link needs seconds. */
-    private static final int HEARTBEATS_TO_GIVE_UP = 100;
+    static final int HEARTBEATS_TO_GIVE_UP = 100;
 
     /** Heartbeat intervals until a voter with a wrong state is sent the right one again. */
     private static final int HEARTBEATS_TO_REPAIR = 100;
@@ -392,7 +392,13 @@ final class SnapshotService {
         });
     }
 
+    /** The peer whose snapshot this node is fetching; empty if it fetches none. */
+    Optional<NodeId> downloadsFrom() {
+        return arrival.map(SnapshotDownload::from);
+    }
+
     void onConnectionLost(NodeId peer) {
+        sender.onConnectionLost(peer);
         arrival = arrival.filter(coming -> !coming.from().equals(peer));
     }
 
