@@ -66,6 +66,7 @@ final class ConsensusDriver {
     private final VotingRight right;
     private final JournalWriter writer;
     private final DecreeDelivery delivery;
+    private final PromiseCopies copies;
     private boolean settled;
     private Configuration governing;
     private boolean presiding;
@@ -89,6 +90,7 @@ final class ConsensusDriver {
         delivery = new DecreeDelivery(listener, right, ports.clock(), counters.commands());
         now = ports.clock().nanos();
         patience = new Patience(settings, ports.random(), now);
+        copies = new PromiseCopies(patience.usual());
         speed = new DiskSpeed(patience.usual(), counters, now);
         writer = new JournalWriter(ports, speed, heartbeat, this::synced, wake);
         governing = Configuration.founding(settings.members());
@@ -324,7 +326,7 @@ final class ConsensusDriver {
 
     private void send(List<Send> messages) {
         for (var send : messages) {
-            if (!send.to().equals(self)) {
+            if (!send.to().equals(self) && copies.admits(send.message(), now)) {
                 ports.transport().send(send.to(), new Consensus(send.message()));
             }
         }

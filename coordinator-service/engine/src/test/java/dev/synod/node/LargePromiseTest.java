@@ -1,0 +1,66 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.TopicName;
+import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.paxos.Message.Accepted;
+import dev.synod.paxos.Message.Promise;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The president dies while 3.6 MB are proposed and not chosen. Its successor needs these votes in a promise. */
+class LargePromiseTest {
+
+    private static final Duration WITHIN = Duration.ofSeconds(5);
+
+    private final Table table = new Table(3);
+    private int promises;
+
+    @BeforeEach
+    void proposeAndDie() {
+        var session = table.openSession();
+        var president = table.president();
+        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
+        var drafts = Collections.nCopies(9, draft);
+        table.lose(message -> message instanceof Consensus(Accepted any));
+        for (int i = 0; i < 4; i++) {
+            var publishing = new Command.Publish(session, new TopicName("bulk"), drafts, Optional.empty());
+            var unused = president.submit(publishing, WITHIN);
+        }
+        table.advance(Duration.ofMillis(20));
+        table.kill(president.status().self());
+        table.lose(message -> false);
+    }
+
+    /** Copies of the promise once filled the link, and the cluster never had a president again. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 12})
+    void anotherTakesOverOnALinkOfSoManyMegabytesASecond(int rate) {
+        table.all().forEach(node -> table.narrow(node.status().self(), rate * 1_000_000L));
+
+        assertThatACommandIsDone();
+    }
+
+    @Test
+    void alsoIfPromisesAreLostAtFirst() {
+        table.lose(message -> message instanceof Consensus(Promise any) && ++promises <= 2);
+
+        assertThatACommandIsDone();
+    }
+
+    private void assertThatACommandIsDone() {
+        var answer = table.all().getFirst().submit(new Command.BreakLock(new LockName("any")), WITHIN);
+        assertThat(table.wait(answer)).isInstanceOf(Answer.Done.class);
+    }
+}
