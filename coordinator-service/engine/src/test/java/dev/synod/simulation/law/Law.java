@@ -41,6 +41,7 @@ public enum Law {
     GIVES_UP_FIRST("a client that counts its time to live from the sending has given up before another is granted"),
     ANSWERED("every request is answered within its time"),
     SHORT_TURNS("no turn waits for the disk again and again, however slow that is: clocks must ring"),
+    NO_FLOOD("no node floods another: what only timers should cause is sent at about their pace"),
     CONVERGES("when faults end, requests succeed again and all nodes come to the same state"),
     STAYS_UP("no node ends while its machine is well");
 

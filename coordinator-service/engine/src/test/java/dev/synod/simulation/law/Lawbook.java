@@ -41,6 +41,7 @@ public final class Lawbook implements Watch {
                 new ProposalChecker(ledger, acceptors, marks),
                 new FoundingChecker(ledger),
                 new TurnChecker(),
+                new FloodChecker(queue::now),
                 new LevelChecker(ledger),
                 new Marker(marks));
     }

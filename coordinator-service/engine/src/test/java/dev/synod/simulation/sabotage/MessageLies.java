@@ -17,6 +17,7 @@ import dev.synod.paxos.Message.Chosen;
 import dev.synod.paxos.Message.Confirmed;
 import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.Message.Promise;
+import dev.synod.paxos.Message.Remembered;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import dev.synod.simulation.world.Chance;
@@ -204,6 +205,32 @@ final class MessageLies {
                         if (machine.id().number() != 1 || heard[0]++ < 500) {
                             super.received(from, message);
                         }
+                    }
+                };
+            }
+        };
+    }
+
+    /** Each node sends every report about a disk back, also the answers to its own. */
+    static Wiring answersAnswers(long seed) {
+        return new Wiring() {
+            private final Map<NodeId, Transport> transports = new HashMap<>();
+
+            @Override
+            public NodePorts ports(Machine machine, NodePorts honest) {
+                transports.put(machine.id(), honest.transport());
+                return honest;
+            }
+
+            @Override
+            public Transport.Inbox inbox(Machine machine, Transport.Inbox honest) {
+                return new InboxAround(honest) {
+                    @Override
+                    public void received(NodeId from, PeerMessage message) {
+                        if (message instanceof Consensus(Remembered report)) {
+                            transports.getOrDefault(machine.id(), (to, lost) -> {}).send(from, message);
+                        }
+                        super.received(from, message);
                     }
                 };
             }

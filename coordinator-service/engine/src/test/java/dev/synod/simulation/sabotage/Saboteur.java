@@ -35,6 +35,7 @@ public enum Saboteur {
     NEVER_ANSWERS(ClientLies::neverAnswers, Law.ANSWERED),
     FORCES_TOO_OFTEN(ClientLies::forcesTooOften, Law.SHORT_TURNS),
     SENDS_ALL_AT_ONCE(MessageLies::sendsAllAtOnce, Law.CONVERGES),
+    ANSWERS_ANSWERS(MessageLies::answersAnswers, Law.NO_FLOOD),
     FALLS_SILENT(MessageLies::fallsSilent, Law.CONVERGES),
     GOVERNS_AT_ONCE(LedgerLies::governsAtOnce, Law.B2),
     PROPOSES_TOO_FAR(LedgerLies::proposesTooFar, Law.ALPHA),
