@@ -476,6 +476,7 @@ public final class Machine implements Transport.Inbox {
     private void die(@Nullable String where) {
         Life ending = life.orElseThrow();
         life = Optional.empty();
+        disk = disk == Health.FAILED ? Health.WELL : disk; // a sync in its thread failed, and no turn came after it
         clock.runAhead(0);
         turns++;
         nextTurnAt = Long.MAX_VALUE;
