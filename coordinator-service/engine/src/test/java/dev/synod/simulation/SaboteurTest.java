@@ -64,15 +64,13 @@ class SaboteurTest {
     private static long caughtAt(Saboteur saboteur) {
         return switch (saboteur) {
             case FORGETS_KEYS, FORGETS_VOTES, TWO_FACED, ANSWERS_BEFORE_PERSISTING, RUNS_TWICE, FORCES_TOO_OFTEN -> 2;
+            case REOPENS_ITS_BALLOT, FORGETS_WHAT_IS_TRUNCATED -> 2;
             case COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
-            case CROSSES_QUEUES -> 5;
-            case ACCEPTS_BELOW_ITS_PROMISE, FORGETS_WHAT_IS_TRUNCATED -> 6;
-            case TAKES_ASKED_FOR_PROMISED -> 12;
-            case HIDES_HOLDERS, SHOWS_TWO_HOLDERS -> 13;
-            case APPLIES_OTHERWISE -> 14;
+            case ACCEPTS_BELOW_ITS_PROMISE -> 6;
+            case HIDES_HOLDERS -> 13;
+            case TAKES_ASKED_FOR_PROMISED -> 16;
             case GOVERNS_AT_ONCE -> 21;
-            case REOPENS_ITS_BALLOT -> 28;
             case ENDS_BY_GARBAGE -> 41;
             case EXCLUDES_SLOW_SYNCS -> 53;
             case SPEAKS_FOR_A_LOST_DISK -> 77;
