@@ -130,6 +130,7 @@ final class SnapshotService {
             offer = Optional.empty();
         }
         arrival.ifPresent(coming -> pursue(coming, now));
+        endNeedlessWaitForRoom();
         unstored.filter(snapshot -> !waitsForRoom(now)).ifPresent(this::store);
         sender.heartbeatDue(now, known);
     }
@@ -264,6 +265,21 @@ final class SnapshotService {
         busy = true;
     }
 
+    /** Another node may have sent the decrees meanwhile. Then this node needs no room for a snapshot. */
+    private void endNeedlessWaitForRoom() {
+        if (unstored.filter(snapshot -> !isNeeded(snapshot.through())).isPresent()) {
+            dropUnstored();
+        } else if (kept.filter(stored -> !isNeeded(stored.through())).isPresent()) {
+            noRoomAt = Optional.empty();
+        }
+    }
+
+    private void dropUnstored() {
+        unstored = Optional.empty();
+        noRoomAt = Optional.empty();
+        busy = false;
+    }
+
     private boolean waitsForRoom(long now) {
         return noRoomAt.filter(at -> now - at < HEARTBEATS_WITHOUT_ROOM * heartbeat).isPresent();
     }
@@ -371,9 +387,7 @@ final class SnapshotService {
             return;
         }
         if (unstored.filter(waiting -> part.size() < waiting.bytes().length * 3L / 4).isPresent()) {
-            unstored = Optional.empty(); // the state has shrunk, so the disk may have room for this one
-            noRoomAt = Optional.empty();
-            busy = false;
+            dropUnstored(); // the state has shrunk, so the disk may have room for this one
         }
         if (busy || needsMark()) {
             offer = Optional.of(new Offer(from, part.through()));
