@@ -3,9 +3,11 @@ package dev.synod.paxos;
 import dev.synod.paxos.Effect.Send;
 import dev.synod.paxos.Message.Remembered;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -25,23 +27,23 @@ public final class DiskHistory {
 
     private static final int HEARTBEATS_BETWEEN_REPORTS = 10;
 
-    /**
-     * Of so many reports about a disk that is not known as the sender's, one gets no answer. To a node with a new disk,
-     * the answer for its old one looks like such a report, and two nodes would answer each other for ever. A node that
-     * needs an answer asks again.
-     */
-    private static final int UNKNOWN_REPORTS_TO_SKIP_ONE = 100;
-
     private final Voter self;
     private final PaxosNode paxos;
     private final Map<NodeId, Remembered> heard = new TreeMap<>();
     private final TreeSet<NodeId> answered = new TreeSet<>();
+
+    /**
+     * The reports about unknown disks that were answered in this heartbeat interval; a second one is not. To a node
+     * with a new disk, the answer for its old one looks like such a report, and two nodes would answer each other
+     * without a pause. A node that needs an answer asks at each heartbeat.
+     */
+    private final Set<Voter> echoed = new HashSet<>();
+
     private Optional<Remembered> forgotten = Optional.empty();
     private Slot learned = Slot.ZERO;
     private Ballot opened = Ballot.ZERO;
     private boolean isWhole;
     private int heartbeats;
-    private long unknownReports;
 
     public DiskHistory(NodeId self, DiskId disk, PaxosNode paxos) {
         this.self = new Voter(self, disk);
@@ -70,6 +72,7 @@ public final class DiskHistory {
 
     /** Reports to the other voters: regularly, and at each heartbeat interval until this node may vote. */
     public List<Effect> onHeartbeatDue() {
+        echoed.clear();
         var effects = new ArrayList<Effect>();
         if (forgotten.filter(this::isMadeUpFor).isPresent()) {
             // Its sync covers what was learned before.
@@ -117,6 +120,6 @@ public final class DiskHistory {
         if (paxos.isFounded() && paxos.governing().isVoter(from, reported.disk())) {
             return List.of(new Send(from, heard.merge(from, reported, Remembered::with)));
         }
-        return ++unknownReports % UNKNOWN_REPORTS_TO_SKIP_ONE == 0 ? List.of() : List.of(new Send(from, reported));
+        return echoed.add(new Voter(from, reported.disk())) ? List.of(new Send(from, reported)) : List.of();
     }
 }

@@ -39,7 +39,6 @@ class DiskReportsTest {
         table.delay(Duration.ofMillis(1));
 
         table.node(third.number()).received(replaced, lastReport);
-        table.advance(Duration.ofSeconds(5));
         table.lose(message -> {
             reports += message instanceof Consensus(Remembered any) ? 1 : 0;
             return false;
