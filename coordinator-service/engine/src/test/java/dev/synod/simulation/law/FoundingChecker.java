@@ -54,8 +54,9 @@ final class FoundingChecker implements Watch {
     @Override
     public void sent(NodeId from, NodeId to, PeerMessage message) {
         if (message instanceof PeerMessage.Consensus(Message.EmptyDisk answer)) {
+            // One sync may cover the answers to two attempts. The earlier one is then like a message that was delayed.
             Law.PERSIST_FIRST.check(
-                    answer.attempt().equals(answered.get(from)),
+                    answered.containsKey(from) && answered.get(from).compareTo(answer.attempt()) >= 0,
                     () -> "node " + from + " says " + answer + " and its disk remembers " + answered.get(from));
         }
     }
