@@ -132,7 +132,9 @@ final class SnapshotSender {
             if (stalled.remove(from)) {
                 teach(from, asked.get(), 0, now);
             }
-            if (ask.offset() > 0) {
+            if (ask.offset() + PART_BYTES >= asked.get().bytes().length) {
+                fetching.remove(from); // the last part. If the whole turns out damaged, the peer must begin again
+            } else if (ask.offset() > 0) {
                 fetching.put(from, now);
             }
             send(from, ask.offset(), now);

@@ -19,11 +19,13 @@ import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,6 +121,20 @@ class InterruptedTransferTest {
         table.settle();
 
         assertThat(requests).isLessThan(REQUESTS_IN_A_STEP);
+    }
+
+    @Test
+    void aDamagedSnapshotIsSoonFetchedAgain() {
+        var parts = new AtomicInteger();
+        lost = message -> {
+            if (message instanceof Part part && part.offset() > 0 && parts.incrementAndGet() == 1) {
+                Arrays.fill(part.bytes(), (byte) 7);
+            }
+            return false;
+        };
+        table.start(new NodeId(4));
+
+        assertThat(timeToCatchUp(new NodeId(4))).isLessThan(WITHIN);
     }
 
     private void returnEmptyWithoutGettingASnapshot() {
