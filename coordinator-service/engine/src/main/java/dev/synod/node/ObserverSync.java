@@ -144,6 +144,12 @@ final class ObserverSync {
         return !consensus.isVoter() && (isUnanswered(now) || isNew);
     }
 
+    /** Whether news from this peer is the president's call to a joining member that has no state yet. */
+    private boolean isInvitedBy(NodeId peer) {
+        boolean isEmpty = !consensus.isVoter() && consensus.chosenThrough().equals(Slot.ZERO);
+        return isEmpty && president().equals(Optional.of(peer));
+    }
+
     private boolean isUnanswered(long now) {
         return now - toldAt > HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
@@ -195,7 +201,7 @@ final class ObserverSync {
             return false; // old news that nodes repeat to each other
         }
         if (!source.equals(Optional.of(from))) {
-            if (!isLost(now)) {
+            if (!isLost(now) && !isInvitedBy(from)) {
                 return false;
             }
             source = Optional.of(from); // the known nodes may all be gone, but this one is alive
@@ -230,11 +236,12 @@ final class ObserverSync {
 
     /**
      * Stays with the node whose snapshot this one is fetching. On a slow link its news come late, and each other source
-     * would fill the link with its own first part. The download has its own time limit.
+     * would fill the link with its own first part. The download has its own time limit. But a node does not leave the
+     * president: only that can slow down clients until a snapshot has arrived.
      */
     void onDownload(NodeId from, long now) {
         if (needsSource()) {
-            source = Optional.of(from);
+            source = source.isPresent() && source.equals(president()) ? source : Optional.of(from);
             toldAt = now;
         }
     }

@@ -47,16 +47,16 @@ class SlowLinkTest {
         assertThat(secondsToCatchUp(new NodeId(4))).isLessThan(20);
     }
 
+    /** It moves to the president, who can slow down clients, and so gets the first part from two nodes. */
     @Test
-    void soDoesAVoterThatHasLostItsDisk() {
+    void aVoterThatHasLostItsDiskGetsMore() {
         table.loseDisk(voter);
 
-        assertThat(secondsToCatchUp(voter)).isLessThan(25);
+        assertThat(secondsToCatchUp(voter)).isLessThan(45);
     }
 
-    /** It asks the president too, and so gets the first part from two nodes. */
     @Test
-    void aVoterThatWasAwayGetsMore() {
+    void soDoesAVoterThatWasAway() {
         assertThat(secondsToCatchUp(voter)).isLessThan(45);
     }
 
