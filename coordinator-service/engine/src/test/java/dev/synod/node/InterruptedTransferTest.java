@@ -210,7 +210,9 @@ class InterruptedTransferTest {
                 table.mend(learner, other);
             }
             case 2 -> {
-                IntStream.range(0, 4).forEach(topic -> publish(other, "full" + topic, 5)); // causes a newer snapshot
+                for (int topic = 0; topic < 4; topic++) {
+                    var unused = publish(other, "full" + topic, 5); // causes a newer snapshot, if it succeeds
+                }
                 advance(time);
             }
             default -> advance(time);
