@@ -3,11 +3,9 @@ package dev.synod.paxos;
 import dev.synod.paxos.Effect.Send;
 import dev.synod.paxos.Message.Remembered;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -33,11 +31,11 @@ public final class DiskHistory {
     private final TreeSet<NodeId> answered = new TreeSet<>();
 
     /**
-     * The reports about unknown disks that were answered in this heartbeat interval; a second one is not. To a node
+     * The unknown disks whose report was answered in this heartbeat interval; a second report is not. To a node
      * with a new disk, the answer for its old one looks like such a report, and two nodes would answer each other
      * without a pause. A node that needs an answer asks at each heartbeat.
      */
-    private final Set<Voter> echoed = new HashSet<>();
+    private final TreeSet<DiskId> echoed = new TreeSet<>();
 
     private Optional<Remembered> forgotten = Optional.empty();
     private Slot learned = Slot.ZERO;
@@ -120,6 +118,6 @@ public final class DiskHistory {
         if (paxos.isFounded() && paxos.governing().isVoter(from, reported.disk())) {
             return List.of(new Send(from, heard.merge(from, reported, Remembered::with)));
         }
-        return echoed.add(new Voter(from, reported.disk())) ? List.of(new Send(from, reported)) : List.of();
+        return echoed.add(reported.disk()) ? List.of(new Send(from, reported)) : List.of();
     }
 }
