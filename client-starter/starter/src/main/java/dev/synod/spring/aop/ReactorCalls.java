@@ -129,14 +129,15 @@ final class ReactorCalls {
                 try {
                     inner = guard.inner(invocation);
                     LockUse.with(locks, () -> {
-                        result(() -> guard.proceed(invocation, granted)).subscribe(subscriber);
+                        result(() -> untilLost(flux(guard.proceed(invocation, granted)), granted))
+                                .subscribe(subscriber);
                         return locks;
                     });
                 } finally {
                     CurrentLease.leave(outer);
                 }
             });
-            return untilLost(Flux.from(work), granted);
+            return Flux.from(work);
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {
@@ -146,8 +147,10 @@ final class ReactorCalls {
             var lost = Sinks.<Object>empty();
             var reason = new LeaseLostException(granted.name(), granted.fencingToken());
             var unwatch = guard.source().onLost(granted, () -> lost.tryEmitError(reason));
-            // If one part of a merge fails, the other is cancelled. takeUntilOther would let the work continue.
-            return Flux.merge(1, work.doOnComplete(lost::tryEmitEmpty), lost.asMono())
+            // takeUntilOther cancels the work only if the other completes, so the failure follows afterwards.
+            return work.takeUntilOther(lost.asMono().onErrorComplete())
+                    .doOnComplete(lost::tryEmitEmpty)
+                    .concatWith(lost.asMono())
                     .doFinally(signal -> unwatch.run());
         }
 
@@ -156,16 +159,20 @@ final class ReactorCalls {
                 watched.ifPresent(outer -> outer.because(guard.source().refusal(invocation.getArguments())));
                 return Flux.empty();
             }
-            return Flux.defer(() -> result(() -> guard.refused(invocation)));
+            return Flux.defer(() -> result(() -> flux(guard.refused(invocation))));
         }
 
         private interface Call {
-            @Nullable Object proceed() throws Throwable;
+            Flux<Object> proceed() throws Throwable;
         }
 
-        private Flux<Object> result(Call call) {
+        private Flux<Object> flux(@Nullable Object returned) {
+            return guard.end().publisher().flux(returned);
+        }
+
+        private static Flux<Object> result(Call call) {
             try {
-                return guard.end().publisher().flux(call.proceed());
+                return call.proceed();
             } catch (Throwable failure) {
                 return Flux.error(failure);
             }

@@ -150,7 +150,7 @@ final class FakeCluster implements Locks, Elections, Runs {
         private final String name;
         private final long token;
         private final Instant firing;
-        private final List<Runnable> listeners = new ArrayList<>();
+        private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
         private volatile boolean lost;
 
         FakeLease(String name, long token, Instant firing) {
@@ -191,6 +191,9 @@ final class FakeCluster implements Locks, Elections, Runs {
         @Override
         public void onLost(Runnable action) {
             listeners.add(action);
+            if (lost) {
+                action.run();
+            }
         }
 
         @Override

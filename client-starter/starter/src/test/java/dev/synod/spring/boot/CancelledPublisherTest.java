@@ -1,0 +1,117 @@
+package dev.synod.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.client.LeaseLostException;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.WhenLost;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import reactor.core.publisher.Flux;
+
+/** What {@code whenLost = CANCEL} does to a publisher, and what it leaves alone. */
+class CancelledPublisherTest {
+
+    private static final Duration LONG_ENOUGH = Duration.ofSeconds(20);
+
+    private final FakeCluster cluster = new FakeCluster();
+    private final List<Integer> produced = new CopyOnWriteArrayList<>();
+    private final List<Integer> seen = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
+
+    @Test
+    void workThatNeverLeavesItsThreadStopsAtTheLoss() {
+        var work = Flux.range(1, 100).doOnNext(step -> {
+            produced.add(step);
+            if (step == 3) {
+                cluster.holdOf("import").lose();
+            }
+        });
+        with(importer -> {
+            importer.run(() -> work).subscribe(seen::add, failed::complete);
+
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isInstanceOf(LeaseLostException.class);
+            assertThat(produced).containsExactly(1, 2, 3);
+            assertThat(seen).containsExactly(1, 2);
+        });
+    }
+
+    /** An element that waited in a queue would be dropped at the loss, although its work was done. */
+    @Test
+    void noElementIsProducedBeforeTheSubscriberAsksForIt() {
+        var requests = new CopyOnWriteArrayList<Long>();
+        var work = Flux.range(1, 100).doOnNext(produced::add).doOnRequest(requests::add);
+        with(importer -> {
+            importer.run(() -> work).take(2).concatWith(Flux.never()).subscribe(seen::add);
+
+            AnnotationsTest.await(() -> seen.size() == 2);
+            assertThat(requests).containsExactly(2L);
+            assertThat(produced).containsExactly(1, 2);
+        });
+    }
+
+    @Test
+    void workThatCompletesIsNotCancelled() {
+        var signals = new CopyOnWriteArrayList<String>();
+        var work = Flux.just(1, 2).doOnComplete(() -> signals.add("complete")).doOnCancel(() -> signals.add("cancel"));
+        with(importer -> {
+            assertThat(importer.run(() -> work).collectList().block(LONG_ENOUGH)).containsExactly(1, 2);
+            assertThat(signals).containsExactly("complete");
+        });
+    }
+
+    @Test
+    void aLossWhileTheMethodRunsEndsTheCallWhenItHasReturned() {
+        with(importer -> {
+            importer.run(() -> {
+                        cluster.holdOf("import").lose();
+                        cluster.story.add("returned");
+                        return Flux.range(1, 100).doOnNext(produced::add);
+                    })
+                    .subscribe(seen::add, failed::complete);
+
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isInstanceOf(LeaseLostException.class);
+            assertThat(cluster.story).containsExactly("acquired import", "returned", "released import");
+            assertThat(produced).isEmpty();
+        });
+    }
+
+    @Test
+    void aMethodThatThrowsAfterTheLossKeepsItsOwnFailure() {
+        var own = new IllegalStateException("the database refused the token");
+        with(importer -> {
+            importer.run(() -> {
+                        cluster.holdOf("import").lose();
+                        throw own;
+                    })
+                    .subscribe(seen::add, failed::complete);
+
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isSameAs(own);
+        });
+    }
+
+    private void with(Consumer<Importer> test) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
+                .withBean(FakeCluster.class, () -> cluster)
+                .withBean(Importer.class)
+                .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
+                .run(context -> test.accept(context.getBean(Importer.class)));
+    }
+
+    static class Importer {
+
+        @DistributedLock(name = "import", whenLost = WhenLost.CANCEL)
+        public Flux<Integer> run(Supplier<Flux<Integer>> body) {
+            return body.get();
+        }
+    }
+}
