@@ -54,6 +54,33 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
+    void aStaleTokenMayBeTheOnlySignOfASecondGrantUnderOneName() {
+        held(ANNA, 1, 2);
+        released(ANNA, 3, 4);
+        unknown(acquire(LOCK, BERT, hold(ANNA)), 5);
+        toldThatTheFirstTokenIsStale(200);
+
+        assertThat(verdict()).isEqualTo(Verdict.LINEARIZABLE);
+    }
+
+    @Test
+    void theTokenOfTheOnlyGrantIsNotStale() {
+        held(ANNA, 1, 2);
+        toldThatTheFirstTokenIsStale(200);
+
+        assertThat(verdict()).isEqualTo(Verdict.NOT_LINEARIZABLE);
+    }
+
+    @Test
+    void theCurrentTokenIsNotStale() {
+        held(ANNA, 1, 2);
+        unknown(acquire(LOCK, BERT, hold(ANNA)), 5);
+        toldThatTheFirstTokenIsStale(101);
+
+        assertThat(verdict()).isEqualTo(Verdict.NOT_LINEARIZABLE);
+    }
+
+    @Test
     void twoWhoHoldItAtOnceAreNot() {
         held(ANNA, 1, 2);
         held(BERT, 3, 4);
@@ -248,6 +275,12 @@ class LinearizabilityCheckerTest {
                 .done(new Result.Came(new Outcome.Done()), Position.ZERO, answered);
     }
 
+    private void toldThatTheFirstTokenIsStale(long current) {
+        var stale = new Outcome.StaleToken(Optional.of(new FencingToken(current)));
+        does(new Command.Release(LOCK, hold(ANNA), Optional.of(new FencingToken(101))), 7)
+                .done(new Result.Came(stale), Position.ZERO, 8);
+    }
+
     private void unknown(Command command, long asked) {
         does(command, asked).failed(Fate.UNKNOWN, asked + 1);
     }
@@ -272,9 +305,13 @@ class LinearizabilityCheckerTest {
     }
 
     private static Command.Acquire acquire(LockName lock, SessionId session) {
+        return acquire(lock, session, hold(session));
+    }
+
+    private static Command.Acquire acquire(LockName lock, SessionId session, HoldName hold) {
         return new Command.Acquire(
                 lock,
-                hold(session),
+                hold,
                 new Owner.InSession(session),
                 LockMode.EXCLUSIVE,
                 Duration.ZERO,

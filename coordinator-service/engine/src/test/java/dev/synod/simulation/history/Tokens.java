@@ -10,6 +10,9 @@ import dev.synod.simulation.history.Operation.Result;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The token of each hold, as clients were shown it. */
 public final class Tokens {
@@ -29,6 +32,39 @@ public final class Tokens {
                 operation.meant().ifPresent(this::noteUsed);
             }
         }
+        noteUnseenGrants(operations);
+    }
+
+    /** A name that was asked for twice may have had a second grant, of which only a refused release tells. */
+    private void noteUnseenGrants(List<Operation> operations) {
+        var asked = operations.stream()
+                .flatMap(operation -> operation.meant().stream())
+                .flatMap(Tokens::askedFor)
+                .collect(Collectors.groupingBy(key -> key, Collectors.counting()));
+        var shown = Set.copyOf(tokens.values());
+        for (Operation operation : operations) {
+            if (operation.result().orElse(null) instanceof Result.Came(Outcome.StaleToken(var current))
+                    && current.filter(token -> !shown.contains(token.number())).isPresent()) {
+                tokens.replaceAll((key, token) ->
+                        asked.getOrDefault(key, 0L) > 1 && releases(operation, key) ? SEVERAL : token);
+            }
+        }
+    }
+
+    private static Stream<Key> askedFor(Command command) {
+        return switch (command) {
+            case Command.Acquire one -> Stream.of(new Key(one.lock(), one.hold()));
+            case Command.AcquireMany many -> many.locks().stream().map(part -> new Key(part.lock(), many.hold()));
+            default -> Stream.empty();
+        };
+    }
+
+    private static boolean releases(Operation operation, Key key) {
+        return switch (operation.meant().orElse(null)) {
+            case Command.Release one -> key.equals(new Key(one.lock(), one.hold()));
+            case Command.ReleaseMany many -> key.hold().equals(many.hold());
+            case null, default -> false;
+        };
     }
 
     /** A client may also have learned the token with which it releases by waiting. Then the name was used before. */
