@@ -95,6 +95,16 @@ class PrintedAnswersTest {
         assertThat(instance.run("pause", "invoice", "--reason=x").said()).contains("Is its name right?");
     }
 
+    @Test
+    void aFailedReadForAHintDoesNotStopTheAction() {
+        instance.answers("GET /v1/", "502 Bad Gateway")
+                .answers("DELETE /v1/locks/", "{}")
+                .answers("PUT /v1/jobs/", "{}");
+
+        assertThat(instance.run("locks", "break", "ledger", "--reason=x").said()).startsWith("Broke the lock ledger.");
+        assertThat(instance.run("pause", "invoices", "--reason=x").said().strip()).isEqualTo("paused invoices");
+    }
+
     /** Only a refusal means that nothing has changed. */
     @ParameterizedTest
     @CsvSource({"403, 77", "409, 77", "503, 69", "504, 69"})

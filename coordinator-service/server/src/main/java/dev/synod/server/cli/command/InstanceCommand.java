@@ -2,9 +2,12 @@ package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.http.InstanceOptions;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,6 +25,8 @@ public abstract class InstanceCommand implements Callable<Integer> {
     /** Description of the option {@code --reason}. */
     static final String REASON = "why, at most 256 characters; synod events shows it with the change";
 
+    private static final Duration FOR_A_HINT = Duration.ofSeconds(2);
+
     protected final CommandSpec spec() {
         return spec;
     }
@@ -38,6 +43,21 @@ public abstract class InstanceCommand implements Callable<Integer> {
     private static boolean isNamed(CommandSpec verb) {
         var parsed = verb.commandLine().getParseResult();
         return parsed != null && parsed.hasMatchedOption("--url");
+    }
+
+    /**
+     * Whether the instance shows an empty list in this field. It is for hints, which must not keep a verb from its
+     * action: false if there is no answer soon, or if the caller lacks the right to read.
+     */
+    protected final boolean isShownEmpty(String path, String field) throws InterruptedIOException {
+        try {
+            var reply = instance().get(path, FOR_A_HINT);
+            return reply.ok() && reply.json().path(field).isEmpty();
+        } catch (InterruptedIOException interrupted) {
+            throw interrupted;
+        } catch (IOException unanswered) {
+            return false;
+        }
     }
 
     protected final PrintWriter out() {

@@ -93,10 +93,9 @@ public final class JobsCommand extends ListingCommand {
 
         @Override
         public Integer call() throws IOException {
-            var runs = instance().get("/v1/jobs/" + encoded(job) + "/runs?limit=1", WITHIN);
             instance().put(pause(job), Map.of("reason", reason), WITHIN).orRefuse();
             out().println("paused " + job);
-            if (runs.ok() && runs.json().path("runs").isEmpty()) { // the caller may lack the right to read them
+            if (isShownEmpty("/v1/jobs/" + encoded(job) + "/runs?limit=1", "runs")) {
                 out().println("This job has no runs. Is its name right? synod jobs lists all jobs.");
             }
             return 0;

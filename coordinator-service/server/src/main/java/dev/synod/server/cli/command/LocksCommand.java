@@ -108,9 +108,9 @@ public final class LocksCommand extends ListingCommand {
         @Override
         public Integer call() throws IOException {
             var path = "/v1/locks/" + encoded(lock);
-            var before = instance().get(path, WITHIN); // the caller may lack the right to read it
+            boolean wasFree = isShownEmpty(path, "holders");
             instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
-            out().println(before.ok() && before.json().path("holders").isEmpty()
+            out().println(wasFree
                     ? "Nobody held the lock " + lock + ". Is its name right? synod locks lists those that are held."
                     : "Broke the lock " + lock + ".");
             return 0;
