@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import dev.synod.server.security.ApiSecurityConfiguration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -104,7 +105,7 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
             return Optional.empty();
         }
         boolean areOperationsAside = SettingsReader.areOperationsAside(environment);
-        if (environment.containsProperty(ApiAddress.CALLERS)) {
+        if (environment.containsProperty(ApiSecurityConfiguration.FILE)) {
             return Optional.of(Shape.SECURED).filter(secured -> areOperationsAside);
         }
         if (areOperationsAside) {

@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import dev.synod.server.security.ApiSecurityConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -12,7 +13,7 @@ import org.springframework.core.env.Environment;
 final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
-    static final String CALLERS = "synod.security.callers";
+    private static final String CALLERS = ApiSecurityConfiguration.FILE;
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
 
     private ApiAddress() {}

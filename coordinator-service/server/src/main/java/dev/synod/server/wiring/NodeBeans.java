@@ -25,6 +25,7 @@ import dev.synod.server.ops.StorageHealth;
 import dev.synod.server.ops.SynodInfoContributor;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.cluster.ClusterSettings;
+import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.NettyEventLoop;
 import io.micrometer.core.instrument.Gauge;
@@ -250,7 +251,7 @@ class NodeBeans {
                 .bindOrCreate("synod.audit", SynodServerProperties.Audit.class)
                 .settings(
                         hasDirectory ? Optional.of(plan.directory()) : Optional.empty(),
-                        environment.containsProperty(ApiAddress.CALLERS));
+                        environment.containsProperty(ApiSecurityConfiguration.FILE));
     }
 
     @Bean
