@@ -136,18 +136,14 @@ final class ObserverSync {
     }
 
     /**
-     * Whether this node has no vote and no source that answers. If it left a source that does, two nodes' answers would
-     * each cause a request to that node, for ever.
+     * Whether a node without a vote takes this peer, which has sent news, as its source. It does if no source answers,
+     * or if it has no state yet and the president calls it. If it left a source that answers for any other peer, two
+     * nodes' answers would each cause a request to that node, for ever.
      */
-    private boolean isLost(long now) {
-        boolean isNew = !isAnswered && consensus.chosenThrough().equals(Slot.ZERO);
-        return !consensus.isVoter() && (isUnanswered(now) || isNew);
-    }
-
-    /** Whether news from this peer is the president's call to a joining member that has no state yet. */
-    private boolean isInvitedBy(NodeId peer) {
-        boolean isEmpty = !consensus.isVoter() && consensus.chosenThrough().equals(Slot.ZERO);
-        return isEmpty && president().equals(Optional.of(peer));
+    private boolean mayTurnTo(NodeId peer, long now) {
+        boolean isEmpty = consensus.chosenThrough().equals(Slot.ZERO);
+        boolean isInvited = isEmpty && (!isAnswered || president().equals(Optional.of(peer)));
+        return !consensus.isVoter() && (isUnanswered(now) || isInvited);
     }
 
     private boolean isUnanswered(long now) {
@@ -201,7 +197,7 @@ final class ObserverSync {
             return false; // old news that nodes repeat to each other
         }
         if (!source.equals(Optional.of(from))) {
-            if (!isLost(now) && !isInvitedBy(from)) {
+            if (!mayTurnTo(from, now)) {
                 return false;
             }
             source = Optional.of(from); // the known nodes may all be gone, but this one is alive
