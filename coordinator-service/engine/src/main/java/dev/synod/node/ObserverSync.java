@@ -270,6 +270,8 @@ final class ObserverSync {
         if (contacts.isEmpty()) {
             contacts.putAll(settings.members());
         }
+        // A replacement has the address of the lost member, and would connect to itself.
+        settings.replaces().ifPresent(lost -> settings.address().ifPresent(own -> contacts.remove(lost, own)));
         return contacts;
     }
 

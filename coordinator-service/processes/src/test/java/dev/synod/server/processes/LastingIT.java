@@ -166,6 +166,7 @@ class LastingIT {
         int fresh = Belonging.voters(first).getLast();
         assertThat(fresh % 1000).isEqualTo(3);
         replaced.awaitReady(SOON).kill();
+        assertThat(replaced.output()).doesNotContain("connected to itself");
 
         var again = cluster.add(3, id, members, "--synod.node.on-damage=replace").start();
         again.awaitReady(ClusterOfProcesses.START);

@@ -100,7 +100,7 @@ final class Handshake {
         if (greeting.getTo() != settings.self().number()) {
             return refused(Reason.OTHER_RECEIVER, sender + " wants to reach node "
                     + Integer.toUnsignedString(greeting.getTo()) + ", but found node " + settings.self()
-                    + ". Set the same synod.cluster.members on all nodes");
+                    + ". Set the same synod.cluster.members on all nodes, unless the one is replacing the other");
         }
         if (greeting.getFrom() < 1) {
             return refused(Reason.NO_NODE, sender + " has an invalid id. A node id is 1 to " + Integer.MAX_VALUE);
