@@ -38,8 +38,8 @@ public record Cluster(
     public record Ballot(long round, int node) {}
 
     /**
-     * A member, as the answering node sees it. Only the president hears from every member. A follower reports all other
-     * followers as {@code following}.
+     * A member, as the answering node sees it. Only the president hears from every member. A follower reports another
+     * voter as {@code following} while it has a connection from it. A node without a vote always does.
      *
      * @param state {@code presiding}, {@code following}, {@code catching-up} or {@code unreachable}. A member that runs
      *     but does not vote is also {@code catching-up}; {@code GET /v1/problems} on it gives the reason

@@ -7,9 +7,15 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import dev.synod.node.NodeStatus.Peer;
+import dev.synod.node.NodeStatus.Role;
+import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
 import dev.synod.server.rest.Browser.Look;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +35,9 @@ class DashboardInBrowserTest {
 
     @Autowired
     private Http http;
+
+    @Autowired
+    private ScriptedCoordinator coordinator;
 
     private Browser browser;
     private String session = "";
@@ -54,6 +63,7 @@ class DashboardInBrowserTest {
     @AfterEach
     void closePages() {
         browser.closePages();
+        coordinator.forget();
     }
 
     private void hold(String lock, String session, String hold) {
@@ -75,6 +85,19 @@ class DashboardInBrowserTest {
 
         http.delete("/v1/locks/" + lock + "/holds/a").is(204);
         assertThat(page.locator(".events")).containsText(session + " released the lock " + lock);
+    }
+
+    /** It hears only its source and the president. */
+    @Test
+    void aSidecarDoesNotClaimThatAllNodesWork() {
+        var president = new Peer(new NodeId(1), Optional.of(Duration.ZERO), Slot.ZERO, Duration.ZERO);
+        var unheard = new Peer(new NodeId(2), Optional.empty(), Slot.ZERO, Duration.ZERO);
+        coordinator.stands(ClusterTest.standing(new NodeId(9), Role.FOLLOWING, Optional.of(1), president, unheard));
+
+        var page = browser.open("", Look.LIGHT);
+
+        assertThat(page.getByRole(AriaRole.HEADING).first()).hasText("This node works, and node 1 presides");
+        assertThat(page.getByText("only a voter sees whether the other voters work")).isVisible();
     }
 
     @Test

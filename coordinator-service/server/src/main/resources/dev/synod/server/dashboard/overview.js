@@ -50,10 +50,16 @@ function summary(cluster) {
   }
   const lost = members.filter((member) => isLost(member, cluster));
   const good = lost.length === 0;
-  const state = members.length === 1 ? `Node ${members[0].id} works alone` : good ? `All ${members.length} nodes work`
+  const working = isVoter(cluster) ? `All ${members.length} nodes work` : 'This node works';
+  const state = members.length === 1 ? `Node ${members[0].id} works alone` : good ? working
     : `${plural(lost.length, 'node')} of ${members.length} ${lost.length === 1 ? 'does' : 'do'} not answer`;
   return [element('span', {class: `dot ${good ? 'good' : 'bad'}`}), state,
     members.length === 1 ? '' : `, and node ${president} presides`];
+}
+
+/** Whether the node that shows this page is a voter. */
+function isVoter(cluster) {
+  return cluster.members.some((member) => member.id === cluster.self && member.role === 'voter');
 }
 
 /** Only the president hears from every node. */
@@ -80,7 +86,7 @@ function members(cluster, api) {
     element('p', {class: 'muted'},
       `${bytes(cluster.memory.used)} of ${bytes(cluster.memory.limit)} in use`,
       cluster.observers ? ` · ${plural(cluster.observers, 'sidecar')}` : null,
-      cluster.members.some((member) => member.id === cluster.self) ? null : ' · seen by a sidecar',
+      isVoter(cluster) ? null : ' · only a voter sees whether the other voters work',
       ` · ${number(cluster.chosenThrough)} decrees`),
   ];
 }

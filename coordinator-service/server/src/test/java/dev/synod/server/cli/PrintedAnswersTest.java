@@ -203,22 +203,6 @@ class PrintedAnswersTest {
                 .anyMatch(line -> line.matches("3 .* following +- +- +-"));
     }
 
-    /** A node learns the release of another from its connection. */
-    @Test
-    void statusShowsThatAVoterHasNoConnectionToAFollower() {
-        instance.answers("GET /v1/cluster", """
-                {"clusterId":"a","self":1,"president":2,"ballot":{"round":3,"node":2},"members":[
-                {"id":1,"role":"voter","state":"following","release":"1.0"},
-                {"id":2,"role":"voter","state":"presiding","release":"1.0"},
-                {"id":3,"role":"voter","state":"following","release":null},
-                {"id":4,"role":"voter","state":"following","release":"1.0"}]}""")
-                .answers("GET /actuator/health/readiness", "{}");
-
-        assertThat(instance.run("status").said().lines())
-                .anyMatch(line -> line.matches("3 .* not connected .*"))
-                .anyMatch(line -> line.matches("4 .* following .*"));
-    }
-
     @Test
     void aLockThatIsNotFreeNamesItsHolder() {
         var holder = "{\"session\":\"cron@9\",\"grantedAt\":\"" + Instant.now().minusSeconds(190) + "\"}";

@@ -166,8 +166,14 @@ class ClusterTest {
     }
 
     private static NodeStatus standing(Role role, Optional<Integer> president, Peer... peers) {
+        return standing(new NodeId(1), role, president, peers);
+    }
+
+    /** The status of a node in a cluster whose voters are 1 to 5. */
+    static NodeStatus standing(NodeId self, Role role, Optional<Integer> president, Peer... peers) {
+        boolean votes = FOUNDERS.isVoter(self);
         return new NodeStatus(
-                new NodeId(1),
+                self,
                 role,
                 president.map(NodeId::new),
                 new Ballot(7, new NodeId(1)),
@@ -175,7 +181,7 @@ class ClusterTest {
                 CHOSEN,
                 CHOSEN,
                 true,
-                new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
+                new NodeStatus.Membership(FOUNDERS, FOUNDERS, votes, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
                         new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
                         new StateMeter.Memory(1, 2, 0)),

@@ -85,7 +85,7 @@ public final class StatusCommand extends PrintingCommand {
                 TextTable.text(member.path("id")),
                 TextTable.text(member.path("address")),
                 TextTable.text(member.path("role")),
-                !isKnown && lacksConnection(cluster, member) ? "not connected" : TextTable.text(member.path("state")),
+                TextTable.text(member.path("state")),
                 isKnown ? TextTable.text(member.path("chosenThrough")) : "-",
                 TextTable.text(member.path("appliedThrough")),
                 isKnown ? heard(cluster, member) : "-");
@@ -98,19 +98,6 @@ public final class StatusCommand extends PrintingCommand {
                 || president.equals(cluster.path("self"))
                 || member.equals(president)
                 || member.equals(cluster.path("self"));
-    }
-
-    /** Every voter connects to every other, and says its release when it does. */
-    private static boolean lacksConnection(JsonNode cluster, JsonNode member) {
-        return isVoter(member)
-                && !member.hasNonNull("release")
-                && cluster.path("members").valueStream()
-                        .filter(other -> other.path("id").equals(cluster.path("self")))
-                        .anyMatch(self -> isVoter(self) && self.hasNonNull("release"));
-    }
-
-    private static boolean isVoter(JsonNode member) {
-        return member.path("role").asString("").equals("voter");
     }
 
     private static String heard(JsonNode cluster, JsonNode member) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Cluster;
 import dev.synod.coordination.StateMeter;
+import dev.synod.node.NodeRelease;
 import dev.synod.node.NodeStatus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
@@ -25,6 +26,7 @@ class ClusterMapperTest {
     private Optional<NodeId> president = Optional.of(PRESIDENT);
     private Optional<String> obstacle = Optional.empty();
     private boolean isDiskFull;
+    private final TreeMap<NodeId, NodeRelease> connected = new TreeMap<>();
 
     /** A follower counts no votes, so it knows the president's progress only from its heartbeats. */
     @Test
@@ -37,6 +39,24 @@ class ClusterMapperTest {
 
         assertThat(members).extracting(Cluster.Member::state).containsExactly("presiding", "following", "following");
         assertThat(members).extracting(Cluster.Member::chosenThrough).containsExactly(42L, 41L, 0L);
+    }
+
+    @Test
+    void aFollowerShowsAVoterWithoutAConnectionAsUnreachable() {
+        connect(1, 2);
+        assertThat(stateOfNode3AtNode2()).isEqualTo("unreachable");
+
+        connect(3);
+        assertThat(stateOfNode3AtNode2()).isEqualTo("following");
+    }
+
+    /** Voters need not connect to it. */
+    @Test
+    void aNodeThatDoesNotVoteConcludesNothingFromAMissingConnection() {
+        connect(1, 2);
+        obstacle = Optional.of("its disk is new");
+
+        assertThat(stateOfNode3AtNode2()).isEqualTo("following");
     }
 
     @Test
@@ -69,12 +89,23 @@ class ClusterMapperTest {
         assertThat(ownState()).isEqualTo("catching-up");
     }
 
+    private void connect(int... nodes) {
+        for (int node : nodes) {
+            connected.put(new NodeId(node), new NodeRelease("1.0", 1));
+        }
+    }
+
+    private String stateOfNode3AtNode2() {
+        var third = new NodeStatus.Peer(new NodeId(3), Optional.empty(), Slot.ZERO, Duration.ZERO);
+        return members(new NodeId(2), NodeStatus.Role.FOLLOWING, third).getLast().state();
+    }
+
     private String ownState() {
         return members(new NodeId(2), NodeStatus.Role.FOLLOWING).getFirst().state();
     }
 
     private List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
-        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, TreeMap::new);
+        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, () -> connected);
         return new ClusterMapper(facts, status(self, role, List.of(peers))).cluster().members();
     }
 
