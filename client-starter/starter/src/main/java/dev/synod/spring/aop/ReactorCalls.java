@@ -1,7 +1,6 @@
 package dev.synod.spring.aop;
 
 import dev.synod.client.Lease;
-import dev.synod.client.LeaseLostException;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.transaction.CallerTransaction;
@@ -19,7 +18,6 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -141,17 +139,7 @@ final class ReactorCalls {
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {
-            if (guard.whenLost() != WhenLost.CANCEL) {
-                return work;
-            }
-            var lost = Sinks.<Object>empty();
-            var reason = new LeaseLostException(granted.name(), granted.fencingToken());
-            var unwatch = guard.source().onLost(granted, () -> lost.tryEmitError(reason));
-            // takeUntilOther cancels the work only if the other completes, so the failure follows afterwards.
-            return work.takeUntilOther(lost.asMono().onErrorComplete())
-                    .doOnComplete(lost::tryEmitEmpty)
-                    .concatWith(lost.asMono())
-                    .doFinally(signal -> unwatch.run());
+            return guard.whenLost() == WhenLost.CANCEL ? UntilLost.of(work, guard.source(), granted) : work;
         }
 
         private Flux<Object> refused() {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.LeaseLostException;
 import dev.synod.spring.DistributedLock;
+import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
+import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** What {@code whenLost = CANCEL} does to a publisher, and what it leaves alone. */
 class CancelledPublisherTest {
@@ -98,13 +102,38 @@ class CancelledPublisherTest {
         });
     }
 
+    /** The body of a suspending or a transactional method runs at that point. The caller may hold a valid lock. */
+    @Test
+    void theCallerLearnsOfALossOnlyAfterTheCodeThatRunsWhileItSubscribes() {
+        var cancelling = new CompletableFuture<Thread>();
+        var work = Mono.fromCallable(() -> {
+                    cluster.candidacyIn("import").lose();
+                    cancelling.get(20, TimeUnit.SECONDS).join(LONG_ENOUGH.toMillis());
+                    cluster.story.add("worked");
+                    return 1;
+                })
+                .doOnCancel(() -> cancelling.complete(Thread.currentThread()));
+        with(importer -> {
+            importer.lead(work).doOnError(lost -> cluster.story.add("told")).subscribe(seen::add, failed::complete);
+
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isInstanceOf(LeaseLostException.class);
+            assertThat(cluster.story).endsWith("worked", "told");
+            assertThat(seen).isEmpty();
+        });
+    }
+
     private void with(Consumer<Importer> test) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
                 .withBean(FakeCluster.class, () -> cluster)
                 .withBean(Importer.class)
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
-                .run(context -> test.accept(context.getBean(Importer.class)));
+                .run(context -> {
+                    context.getBean(SynodAdvisors.class).elections().begin();
+                    cluster.candidacyIn("import").grant();
+                    cluster.story.clear();
+                    test.accept(context.getBean(Importer.class));
+                });
     }
 
     static class Importer {
@@ -112,6 +141,11 @@ class CancelledPublisherTest {
         @DistributedLock(name = "import", whenLost = WhenLost.CANCEL)
         public Flux<Integer> run(Supplier<Flux<Integer>> body) {
             return body.get();
+        }
+
+        @LeaderOnly(value = "import", whenLost = WhenLost.CANCEL)
+        public Mono<Integer> lead(Mono<Integer> work) {
+            return work;
         }
     }
 }
