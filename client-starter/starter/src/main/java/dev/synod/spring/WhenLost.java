@@ -8,7 +8,8 @@ public enum WhenLost {
     INTERRUPT,
     /**
      * The stage or publisher that the call has returned is cancelled. If a leader's method also has a lock, only the
-     * caller's stage fails: the method's own stage goes on, and keeps the lock until it is complete.
+     * caller's stage fails: the method's own stage goes on, and keeps the lock until it is complete. A publisher
+     * gives the lock back when it is cancelled, even if a blocking step of it still runs.
      */
     CANCEL
 }

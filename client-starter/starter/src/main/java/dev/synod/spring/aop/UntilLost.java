@@ -62,7 +62,9 @@ final class UntilLost extends ForwardingSubscriber {
     /** After the loss, a failure may come from the cancellation, such as an interrupt. The subscriber gets the loss. */
     @Override
     public void onError(Throwable failure) {
-        if (!lost.isDone()) {
+        if (lost.isDone()) {
+            lost.join().addSuppressed(failure);
+        } else {
             super.onError(failure);
         }
     }

@@ -102,6 +102,21 @@ class CancelledPublisherTest {
         });
     }
 
+    @Test
+    void aFailureOfTheWorkAfterTheLossComesWithTheLoss() {
+        var own = new IllegalStateException("the database refused the token");
+        var work = Flux.<Integer>defer(() -> {
+            cluster.holdOf("import").lose();
+            return Flux.error(own);
+        });
+        with(importer -> {
+            importer.run(() -> work).subscribe(seen::add, failed::complete);
+
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isInstanceOf(LeaseLostException.class);
+            assertThat(failed.join().getSuppressed()).contains(own);
+        });
+    }
+
     /** The body of a suspending or a transactional method runs at that point. The caller may hold a valid lock. */
     @Test
     void theCallerLearnsOfALossOnlyAfterTheCodeThatRunsWhileItSubscribes() {
