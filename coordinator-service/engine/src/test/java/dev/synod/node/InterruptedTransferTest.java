@@ -2,25 +2,17 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.coordination.Command;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
 import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Follow;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.paxos.Ballot;
-import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -46,10 +38,7 @@ class InterruptedTransferTest {
     /** Ten for each heartbeat. */
     private static final int REQUESTS_IN_A_STEP = 20;
 
-    private static final Limits SMALL = new Limits(
-            20_000, 512, 2_048, 20_000, new Ledger(50_000, 1 << 20, 10_000), 8, new MessageLimits(1 << 20, 1 << 20));
-
-    private final Table table = new Table(3, 3, SMALL);
+    private final Table table = new Table(3, 3, LargeEvents.snapshotAfter(1 << 20));
     private final SessionId session = table.openSession();
     private final NodeId president = table.president().status().self();
     private final NodeId voter = table.others(table.president()).getFirst().status().self();
@@ -242,11 +231,7 @@ class InterruptedTransferTest {
         }
     }
 
-    /** Each event has 100 KB. */
     private CompletableFuture<Answer<Outcome>> publish(NodeId at, String topic, int events) {
-        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
-        var drafts = Collections.nCopies(events, draft);
-        var publishing = new Command.Publish(session, new TopicName(topic), drafts, Optional.empty());
-        return table.node(at.number()).submit(publishing, WITHIN);
+        return LargeEvents.publish(table.node(at.number()), session, topic, events);
     }
 }

@@ -2,20 +2,10 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.coordination.Command;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
-import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,10 +20,7 @@ class JoinDuringWritesTest {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(60);
 
-    private static final Limits SMALL = new Limits(
-            20_000, 512, 2_048, 20_000, new Ledger(50_000, 1 << 20, 10_000), 8, new MessageLimits(1 << 20, 1 << 20));
-
-    private final Table table = new Table(3, 3, SMALL);
+    private final Table table = new Table(3, 3, LargeEvents.snapshotAfter(1 << 20));
     private final SessionId session = table.openSession();
     private final Node president = table.president();
 
@@ -70,10 +57,7 @@ class JoinDuringWritesTest {
         return node.status().appliedThrough().number();
     }
 
-    /** Each event has 100 KB. */
     private CompletableFuture<Answer<Outcome>> publish(String topic, int events) {
-        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
-        var drafts = Collections.nCopies(events, draft);
-        return president.submit(new Command.Publish(session, new TopicName(topic), drafts, Optional.empty()), WITHIN);
+        return LargeEvents.publish(president, session, topic, events);
     }
 }

@@ -3,17 +3,11 @@ package dev.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.name.LockName;
-import dev.synod.coordination.name.TopicName;
 import dev.synod.node.PeerMessage.Consensus;
 import dev.synod.paxos.Message.Accepted;
 import dev.synod.paxos.Message.Promise;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,12 +25,9 @@ class LargePromiseTest {
     void proposeAndDie() {
         var session = table.openSession();
         var president = table.president();
-        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
-        var drafts = Collections.nCopies(9, draft);
         table.lose(message -> message instanceof Consensus(Accepted any));
         for (int i = 0; i < 4; i++) {
-            var publishing = new Command.Publish(session, new TopicName("bulk"), drafts, Optional.empty());
-            var unused = president.submit(publishing, WITHIN);
+            var unused = LargeEvents.publish(president, session, "bulk", 9);
         }
         table.advance(Duration.ofMillis(20));
         table.kill(president.status().self());

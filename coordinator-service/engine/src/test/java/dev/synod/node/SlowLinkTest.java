@@ -2,28 +2,15 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.coordination.Command;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
-import dev.synod.coordination.name.TopicName;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
-import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot of 1.5 MB needs 15 s on a link of 100 KB a second, if copies of its parts do not fill that link. */
 class SlowLinkTest {
 
-    private static final Limits SMALL = new Limits(
-            20_000, 512, 2_048, 20_000, new Ledger(50_000, 1 << 20, 10_000), 8, new MessageLimits(1 << 20, 1 << 20));
-
-    private final Table table = new Table(3, 3, SMALL);
+    private final Table table = new Table(3, 3, LargeEvents.snapshotAfter(1 << 20));
     private NodeId voter;
 
     @BeforeEach
@@ -31,12 +18,9 @@ class SlowLinkTest {
         var session = table.openSession();
         voter = table.others(table.president()).getFirst().status().self();
         table.kill(voter);
-        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
         for (int topic = 0; topic < 3; topic++) {
-            var drafts = Collections.nCopies(5, draft);
-            var publishing = new Command.Publish(session, new TopicName("full" + topic), drafts, Optional.empty());
-            assertThat(table.wait(table.president().submit(publishing, Duration.ofSeconds(5))))
-                    .isInstanceOf(Answer.Done.class);
+            var published = LargeEvents.publish(table.president(), session, "full" + topic, 5);
+            assertThat(table.wait(published)).isInstanceOf(Answer.Done.class);
         }
         table.advance(Duration.ofSeconds(1));
         table.delay(Duration.ofMillis(2));

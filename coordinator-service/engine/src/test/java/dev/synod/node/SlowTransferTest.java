@@ -3,21 +3,13 @@ package dev.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
-import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -27,13 +19,9 @@ class SlowTransferTest {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final NodeId JOINING = new NodeId(4);
 
-    /** 2 MiB of decrees cause a snapshot. */
-    private static final Limits SMALL = new Limits(
-            20_000, 512, 2_048, 20_000, new Ledger(50_000, 2L << 20, 10_000), 8, new MessageLimits(1 << 20, 1 << 20));
-
     private static final Command SMALL_COMMAND = new Command.BreakLock(new LockName("ledger"));
 
-    private final Table table = new Table(3, 3, SMALL);
+    private final Table table = new Table(3, 3, LargeEvents.snapshotAfter(2 << 20));
 
     /** If the ledger were full before, it would get another snapshot, and begin again for ever. */
     @Test
@@ -83,7 +71,7 @@ class SlowTransferTest {
         var nodes = List.of(president, table.others(president).getFirst());
         var large = new ArrayList<CompletableFuture<Answer<Outcome>>>();
         for (int number = 0; number < 8; number++) {
-            large.add(publish(nodes.get(number % 2), session, "busy", 10));
+            large.add(LargeEvents.publish(nodes.get(number % 2), session, "busy", 10));
         }
         table.advance(Duration.ofMillis(100));
 
@@ -115,15 +103,6 @@ class SlowTransferTest {
     }
 
     private CompletableFuture<Answer<Outcome>> publish(SessionId session, String topic, int events) {
-        return publish(table.president(), session, topic, events);
-    }
-
-    /** Each event has 100 KB. */
-    private static CompletableFuture<Answer<Outcome>> publish(
-            Node node, SessionId session, String topic, int events) {
-        var draft = new EventDraft("bulk", Optional.empty(), new EventContent.Json(new byte[100_000]), List.of());
-        var drafts = Collections.nCopies(events, draft);
-        var publishing = new Command.Publish(session, new TopicName(topic), drafts, Optional.empty());
-        return node.submit(publishing, WITHIN);
+        return LargeEvents.publish(table.president(), session, topic, events);
     }
 }
