@@ -120,7 +120,8 @@ public sealed interface PeerMessage {
     record AskPart(Slot through, long offset) implements PeerMessage {}
 
     /**
-     * A part of a snapshot. A node that asks for truncated decrees gets the first part without asking for it.
+     * A part of a snapshot. A node that asks for truncated decrees gets the first part without asking for it. If
+     * it goes on asking for them, that part is repeated without bytes.
      *
      * @param size size of the whole snapshot in bytes
      */

@@ -23,7 +23,7 @@ final class SnapshotSender {
     /** For one peer, which usually asks for one at a time. Each part is a copy. */
     private static final int PARTS_IN_A_TURN = 4;
 
-    /** Heartbeat intervals until a node that asks for truncated decrees again gets the first part again. */
+    /** Heartbeat intervals until a node that asks for truncated decrees again gets the offer again. */
     private static final int HEARTBEATS_FOR_FIRST_PART = 40;
 
     /** Heartbeat intervals for which a snapshot stays in memory after the last request for a part. */
@@ -39,6 +39,9 @@ final class SnapshotSender {
 
     /** When peers last asked for a part. They get no first part meanwhile: copies of it would fill a slow link. */
     private final Map<NodeId, Long> fetching = new HashMap<>();
+
+    /** Peers that were sent the first part. A repeated offer has no bytes: a peer that lacks them asks for them. */
+    private final Set<NodeId> offered = new HashSet<>();
 
     private Optional<Shipping> shipping = Optional.empty();
     private Optional<LearningMember> learner = Optional.empty();
@@ -78,6 +81,7 @@ final class SnapshotSender {
 
     void onConnectionLost(NodeId peer) {
         fetching.remove(peer);
+        offered.remove(peer);
     }
 
     /** Whether a peer may be fetching the snapshot in memory. */
@@ -113,7 +117,7 @@ final class SnapshotSender {
         usable.filter(sent -> !fetching.containsKey(peer)).ifPresent(sent -> {
             long before = sent.to().getOrDefault(peer, now - HEARTBEATS_FOR_FIRST_PART * heartbeat);
             if (now - before >= HEARTBEATS_FOR_FIRST_PART * heartbeat) { // else it is on its way, perhaps slowly
-                send(peer, 0, now);
+                send(peer, 0, offered.add(peer) ? PART_BYTES : 0, now);
             }
         });
         return usable.isPresent();
@@ -123,7 +127,9 @@ final class SnapshotSender {
     void offer(NodeId peer, Snapshot snapshot, long now) {
         shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>()));
         fetching.clear();
-        send(peer, 0, now);
+        offered.clear();
+        offered.add(peer);
+        send(peer, 0, PART_BYTES, now);
     }
 
     void onAskPart(NodeId from, AskPart ask, long now) {
@@ -137,11 +143,11 @@ final class SnapshotSender {
             } else if (ask.offset() > 0) {
                 fetching.put(from, now);
             }
-            send(from, ask.offset(), now);
+            send(from, ask.offset(), PART_BYTES, now);
         }
     }
 
-    private void send(NodeId peer, long offset, long now) {
+    private void send(NodeId peer, long offset, int most, long now) {
         shipping.ifPresent(sent -> {
             var snapshot = sent.snapshot();
             byte[] bytes = snapshot.bytes();
@@ -149,7 +155,7 @@ final class SnapshotSender {
                 sent.to().put(peer, now);
                 shipping = Optional.of(new Shipping(snapshot, now, sent.to()));
                 teach(peer, snapshot, offset, now);
-                int end = (int) Math.min(bytes.length, offset + PART_BYTES);
+                int end = (int) Math.min(bytes.length, offset + most);
                 byte[] part = Arrays.copyOfRange(bytes, (int) offset, end);
                 transport.send(peer, new Part(snapshot.through(), offset, bytes.length, part));
             }

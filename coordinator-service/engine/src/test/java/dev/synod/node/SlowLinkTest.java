@@ -31,22 +31,34 @@ class SlowLinkTest {
         assertThat(secondsToCatchUp(new NodeId(4))).isLessThan(20);
     }
 
-    /** It moves to the president, who can slow down clients, and so gets the first part from two nodes. */
+    /** It moves to the president, who can slow down clients, and so gets the first part from two nodes, once each. */
     @Test
     void aVoterThatHasLostItsDiskGetsMore() {
         table.loseDisk(voter);
 
-        assertThat(secondsToCatchUp(voter)).isLessThan(45);
+        assertThat(secondsToCatchUp(voter)).isLessThan(25);
     }
 
     @Test
     void soDoesAVoterThatWasAway() {
-        assertThat(secondsToCatchUp(voter)).isLessThan(45);
+        assertThat(secondsToCatchUp(voter)).isLessThan(25);
+    }
+
+    /** A first part every 2 s is more than this link carries. The snapshot itself needs 25 s. */
+    @Test
+    void repeatedOffersDoNotFillASlowerLink() {
+        table.loseDisk(voter);
+
+        assertThat(secondsToCatchUp(voter, 60_000)).isLessThan(60);
     }
 
     private int secondsToCatchUp(NodeId learner) {
+        return secondsToCatchUp(learner, 100_000);
+    }
+
+    private int secondsToCatchUp(NodeId learner, long bytesPerSecond) {
         var wanted = table.president().status().appliedThrough();
-        table.narrow(learner, 100_000);
+        table.narrow(learner, bytesPerSecond);
         table.start(learner);
         int seconds = 0;
         while (table.node(learner.number()).status().appliedThrough().isBelow(wanted) && seconds < 60) {
