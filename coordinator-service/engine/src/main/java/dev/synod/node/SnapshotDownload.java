@@ -57,6 +57,11 @@ final class SnapshotDownload {
         return through;
     }
 
+    /** Whether the sender now offers a newer snapshot. It keeps only one, so the rest of this one will never come. */
+    boolean isReplacedBy(NodeId peer, Part part) {
+        return peer.equals(from) && part.offset() == 0 && part.through().isAbove(through);
+    }
+
     /** Adds a part if it is the next one. Returns whether it was. */
     boolean take(Part part, long now) {
         if (part.through().equals(through)) {

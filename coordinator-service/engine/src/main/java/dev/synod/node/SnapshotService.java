@@ -393,6 +393,7 @@ final class SnapshotService {
             offer = Optional.of(new Offer(from, part.through()));
             return;
         }
+        arrival = arrival.filter(coming -> !coming.isReplacedBy(from, part));
         if (arrival.isEmpty()) {
             arrival = SnapshotDownload.begin(from, part, HEARTBEATS_TO_REPEAT * heartbeat, now);
         }

@@ -126,6 +126,22 @@ class InterruptedTransferTest {
         assertThat(timeToCatchUp(new NodeId(4))).isLessThan(WITHIN);
     }
 
+    /** The source keeps one snapshot only. The node once waited 5 s for the rest of the old one. */
+    @Test
+    void itTurnsAtOnceToANewerSnapshotOfItsSource() {
+        var observer = new NodeId(4);
+        lost = message -> message instanceof Part part && part.offset() > 0;
+        table.start(observer);
+        advance(Duration.ofMillis(500));
+        for (int topic = 0; topic < 6; topic++) {
+            assertThat(table.wait(publish(president, "more" + topic, 5))).isInstanceOf(Answer.Done.class);
+        }
+
+        lost = message -> false;
+
+        assertThat(timeToCatchUp(observer)).isLessThan(Duration.ofSeconds(2));
+    }
+
     private void returnEmptyWithoutGettingASnapshot() {
         lost = Part.class::isInstance;
         table.loseDisk(voter);
