@@ -64,7 +64,8 @@ final class SnapshotDownload {
 
     /** Adds a part if it is the next one. Returns whether it was. */
     boolean take(Part part, long now) {
-        if (part.through().equals(through)) {
+        boolean isOfThis = part.through().equals(through) && part.size() == size;
+        if (isOfThis) {
             if (part.offset() > 0 && part.offset() < received) {
                 // This node has asked for it twice, so the link is slow. The next part waits behind this copy.
                 setPatience(2 * (now - lastAt));
@@ -72,10 +73,7 @@ final class SnapshotDownload {
             }
             lastAt = now; // also a copy shows that the link works
         }
-        boolean next = part.through().equals(through)
-                && part.size() == size
-                && part.offset() == received
-                && part.bytes().length <= size - received;
+        boolean next = isOfThis && part.offset() == received && part.bytes().length <= size - received;
         if (next) {
             // The array grows as parts arrive. So a wrong size from a peer cannot use up the memory.
             int needed = received + part.bytes().length;

@@ -12,6 +12,7 @@ import dev.synod.paxos.Ballot;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +141,24 @@ class InterruptedTransferTest {
         lost = message -> false;
 
         assertThat(timeToCatchUp(observer)).isLessThan(Duration.ofSeconds(2));
+    }
+
+    /** A source whose wrong state was replaced may have other bytes for the same slot. */
+    @Test
+    void partsOfAnotherSizeDoNotKeepADownloadAlive() {
+        var parts = new ArrayList<Part>();
+        lost = message -> message instanceof Part part && parts.add(part);
+        var observer = new NodeId(4);
+        table.start(observer);
+        advance(Duration.ofSeconds(1));
+        var first = parts.getFirst();
+        var node = table.node(observer.number());
+        var source = node.status().membership().source().orElseThrow();
+
+        node.received(source, new Part(first.through(), 0, first.size() + 1, first.bytes()));
+        lost = message -> false;
+
+        assertThat(timeToCatchUp(observer)).isLessThan(Duration.ofSeconds(12));
     }
 
     private void returnEmptyWithoutGettingASnapshot() {
