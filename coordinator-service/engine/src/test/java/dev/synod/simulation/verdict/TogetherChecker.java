@@ -5,7 +5,6 @@ import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.simulation.history.Operation;
-import dev.synod.simulation.history.Operation.Result;
 import dev.synod.simulation.history.Operation.Result.SawTogether;
 import dev.synod.simulation.law.Law;
 import java.util.HashMap;
@@ -26,12 +25,14 @@ final class TogetherChecker {
 
     static void check(List<Operation> operations) {
         for (Operation operation : operations) {
-            operation.result().filter(SawTogether.class::isInstance).ifPresent(result -> check(result, operation));
+            if (operation.result().orElse(null) instanceof SawTogether seen) {
+                check(seen, operation);
+            }
         }
     }
 
-    private static void check(Result result, Operation operation) {
-        SawTogether seen = (SawTogether) result;
+    /** @param operation says where it was seen, in the message of a broken law */
+    static void check(SawTogether seen, Object operation) {
         for (MultiHoldView hold : seen.holds()) {
             for (MultiHoldView.Share part : hold.locks()) {
                 seen.locks().stream()
@@ -40,7 +41,7 @@ final class TogetherChecker {
                                 isAsWhole(hold, lock), () -> hold + " at " + lock + " in " + operation));
             }
         }
-        new Circles(seen.locks()).check(operation);
+        new Circles(seen).check(operation);
     }
 
     private static boolean isAsWhole(MultiHoldView hold, LockView lock) {
@@ -62,9 +63,11 @@ final class TogetherChecker {
 
         private final Map<Object, Set<Object>> waitsFor = new HashMap<>();
         private final Set<Object> clear = new HashSet<>();
+        private final Set<HoldName> ofSeveral = new HashSet<>();
 
-        Circles(List<LockView> locks) {
-            for (LockView lock : locks) {
+        Circles(SawTogether seen) {
+            seen.holds().forEach(hold -> ofSeveral.add(hold.hold()));
+            for (LockView lock : seen.locks()) {
                 Set<Object> before = new LinkedHashSet<>();
                 lock.holders().forEach(holder -> before.add(key(holder)));
                 for (HoldView waiter : lock.waiting()) {
@@ -74,15 +77,18 @@ final class TogetherChecker {
             }
         }
 
-        private static Object key(HoldView hold) {
-            return List.of(hold.hold(), hold.session());
+        /** Holds of one lock each are different holds, even if they have the same name. */
+        private Object key(HoldView hold) {
+            return ofSeveral.contains(hold.hold())
+                    ? List.of(hold.hold(), hold.session())
+                    : List.of(hold.hold(), hold.session(), hold.lock());
         }
 
-        void check(Operation operation) {
+        void check(Object operation) {
             waitsFor.keySet().forEach(hold -> walk(hold, new LinkedHashSet<>(), operation));
         }
 
-        private void walk(Object hold, Set<Object> way, Operation operation) {
+        private void walk(Object hold, Set<Object> way, Object operation) {
             Law.NO_DEADLOCK.check(
                     way.add(hold), () -> hold + " waits for itself by way of " + way + " in " + operation);
             if (!clear.contains(hold)) {
