@@ -42,7 +42,8 @@ public record Cluster(
      * voter as {@code following} while it has a connection from it. A node without a vote always does.
      *
      * @param state {@code presiding}, {@code following}, {@code catching-up} or {@code unreachable}. A member that runs
-     *     but does not vote is also {@code catching-up}; {@code GET /v1/problems} on it gives the reason
+     *     but does not vote is also {@code catching-up}, or to a follower {@code unreachable}; {@code GET /v1/problems}
+     *     on it gives the reason
      * @param chosenThrough as the answering node last heard it; 0 if it never did, as is usual between followers
      * @param appliedThrough null if the answering node does not know it
      * @param release the version that it runs; null if the answering node does not know it

@@ -10,6 +10,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -192,9 +193,19 @@ final class ClusterMaintenance {
     private void askToReplace() {
         boolean isNew = !consensus.configuration().members().containsKey(settings.self());
         var wanted = settings.replaces().filter(lost -> isNew && consensus.delivery().last().isAbove(Slot.ZERO));
+        var address = settings.address().orElse("");
         wanted.ifPresent(lost -> adminRequests.add(
-                new AdminRequest.Replace(settings.self(), settings.address().orElse(""), lost),
-                        new CompletableFuture<>()));
+                new AdminRequest.Replace(settings.self(), address, latestOf(lost, address)),
+                new CompletableFuture<>()));
+    }
+
+    /** The member that has replaced {@code lost} at this address, or else {@code lost}. A new disk knows only that. */
+    private NodeId latestOf(NodeId lost, String address) {
+        return consensus.configuration().members().entrySet().stream()
+                .filter(member -> member.getKey().isOfSeries(lost) && member.getValue().address().equals(address))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(lost);
     }
 
     private boolean isOpen() {
@@ -380,6 +391,10 @@ final class ClusterMaintenance {
 
     void outOfReach(NodeId peer, long now) {
         snapshots.outOfReach(peer, now);
+    }
+
+    void onReplaced(NodeId expected, NodeId found, long now) {
+        sync.onReplaced(expected, found, now);
     }
 
     void onConnectionLost(NodeId peer, long now) {

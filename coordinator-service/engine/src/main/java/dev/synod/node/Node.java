@@ -359,6 +359,11 @@ public final class Node implements Coordinator, Transport.Inbox {
     }
 
     @Override
+    public void replaced(NodeId expected, NodeId found) {
+        mailbox.put(() -> core.replaced(expected, found), () -> {}); // the peer says it again
+    }
+
+    @Override
     public void connectionLost(NodeId peer) {
         mailbox.put(() -> core.lost(peer), () -> {}); // the node then notices by its patience timeout
     }

@@ -294,6 +294,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         consensus.levelNeeded(level);
     }
 
+    void replaced(NodeId expected, NodeId found) {
+        maintenance.onReplaced(expected, found, now);
+    }
+
     void lost(NodeId peer) {
         maintenance.onConnectionLost(peer, now);
         consensus.onConnectionLost(peer);

@@ -5,7 +5,9 @@ import dev.synod.node.PeerMessage.Follow;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect.Founded;
+import dev.synod.paxos.FoundingAttempt;
 import dev.synod.paxos.Member;
+import dev.synod.paxos.Message.AskFounding;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.ArrayList;
@@ -53,6 +55,9 @@ final class ObserverSync {
     /** The sources that were silent since one last answered. */
     private final Set<NodeId> silent = new TreeSet<>();
 
+    /** For nodes that this one knew: who answers at their address now. Settings may be older than all members. */
+    private final Map<NodeId, NodeId> replacements = new TreeMap<>();
+
     private boolean isAnswered;
     private boolean isRequestDue;
     private long toldAt;
@@ -98,6 +103,11 @@ final class ObserverSync {
             }
         }
         connect();
+        if (consensus.votingRight().isFounding()) {
+            // No first member may be left to say that the cluster is founded. This question asks for no promise.
+            var question = new PeerMessage.Consensus(new AskFounding(FoundingAttempt.NONE));
+            replacements.values().forEach(node -> ports.transport().send(node, question));
+        }
     }
 
     private boolean needsSource() {
@@ -257,6 +267,19 @@ final class ObserverSync {
         }
     }
 
+    /** Uses another id for an address. That is only a way to the cluster: it says nothing about who votes. */
+    void onReplaced(NodeId expected, NodeId found, long now) {
+        replacements.replaceAll((first, latest) -> latest.equals(expected) ? found : latest);
+        if (knownNodes().containsKey(expected)) {
+            replacements.put(expected, found);
+        }
+        if (source.equals(Optional.of(expected)) && candidateSources().containsKey(found)) {
+            source = Optional.of(found);
+            toldAt = now;
+            isRequestDue = true;
+        }
+    }
+
     // ---- connections
 
     /**
@@ -271,18 +294,26 @@ final class ObserverSync {
             contacts.putAll(settings.members());
         }
         // A replacement has the address of the lost member, and would connect to itself.
-        settings.replaces().ifPresent(lost -> settings.address().ifPresent(own -> contacts.remove(lost, own)));
+        contacts.entrySet().removeIf(member -> !member.getKey().equals(settings.self())
+                && settings.address().equals(Optional.of(member.getValue())));
         return contacts;
     }
 
     /** Returns {@link #contacts} and the members in the settings, because all nodes that this node knew may be gone. */
-    private SortedMap<NodeId, String> candidateSources() {
+    private SortedMap<NodeId, String> knownNodes() {
         var sources = contacts();
         settings.members().forEach((node, address) -> {
             if (!consensus.configuration().removed().contains(node)) {
                 sources.putIfAbsent(node, address);
             }
         });
+        return sources;
+    }
+
+    /** Returns {@link #knownNodes}, each by the id that last answered at its address. */
+    private SortedMap<NodeId, String> candidateSources() {
+        var sources = new TreeMap<NodeId, String>();
+        knownNodes().forEach((node, address) -> sources.putIfAbsent(replacements.getOrDefault(node, node), address));
         return sources;
     }
 
@@ -302,6 +333,9 @@ final class ObserverSync {
             wanted.putAll(contacts);
         } else {
             president().ifPresent(node -> put(wanted, node, contacts));
+        }
+        if (consensus.votingRight().isFounding()) {
+            wanted.putAll(candidateSources());
         }
         source.ifPresent(node -> put(wanted, node, candidateSources()));
         wanted.remove(settings.self());

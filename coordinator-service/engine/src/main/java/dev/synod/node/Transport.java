@@ -58,6 +58,11 @@ public interface Transport {
         /** The connection to a peer was lost. The peer may still be alive. */
         void connectionLost(NodeId peer);
 
+        /** At the address of {@code expected}, another node of its series has answered: {@link NodeId#isOfSeries}. */
+        default void replaced(NodeId expected, NodeId found) {
+            // Only transports that check the identity of peers call this.
+        }
+
         /** The cluster's feature level, as a peer says that refuses this node or was refused. */
         default void levelNeeded(int level) {
             // Only transports that check the release of peers call this.

@@ -100,7 +100,7 @@ final class Handshake {
         if (greeting.getTo() != settings.self().number()) {
             return refused(Reason.OTHER_RECEIVER, sender + " wants to reach node "
                     + Integer.toUnsignedString(greeting.getTo()) + ", but found node " + settings.self()
-                    + ". Set the same synod.cluster.members on all nodes, unless the one is replacing the other");
+                    + ". Set the same synod.cluster.members on all nodes");
         }
         if (greeting.getFrom() < 1) {
             return refused(Reason.NO_NODE, sender + " has an invalid id. A node id is 1 to " + Integer.MAX_VALUE);
@@ -111,6 +111,11 @@ final class Handshake {
                     + " synod.cluster.id, or start one of the nodes with an empty data directory");
         }
         return oldRelease(greeting, sender);
+    }
+
+    /** Whether the greeting is to a node that this one may have replaced, or that may have replaced this one. */
+    boolean isToSameSeries(Wire.Greeting greeting) {
+        return greeting.getTo() > 0 && settings.self().isOfSeries(new NodeId(greeting.getTo()));
     }
 
     /** A node that lacks the feature level would misunderstand the others, whichever of the two connects. */

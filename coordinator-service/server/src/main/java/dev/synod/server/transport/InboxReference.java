@@ -29,6 +29,11 @@ final class InboxReference implements Transport.Inbox {
     }
 
     @Override
+    public void replaced(NodeId expected, NodeId found) {
+        inbox.ifPresent(open -> open.replaced(expected, found));
+    }
+
+    @Override
     public void connectionLost(NodeId peer) {
         inbox.ifPresent(open -> open.connectionLost(peer));
     }

@@ -176,6 +176,12 @@ final class PeerConnection implements OutgoingStream.Events {
         refusal.filter(why -> transport.once().first(peer, address, why)).ifPresent(why ->
                 LOG.warn("node={} peer={} at={} refused this node: {}", transport.settings().self(), peer, address,
                         why));
+        if (farewell.getFound() > 0 && peer.isOfSeries(new NodeId(farewell.getFound()))) {
+            if (transport.once().first(peer, address, "replaced")) {
+                LOG.info("node={} peer={} not found at={}: {}", transport.settings().self(), peer, address, reason);
+            }
+            transport.inbox().replaced(peer, new NodeId(farewell.getFound()));
+        }
         if (wasWelcome) {
             LOG.info("node={} peer={} lost: {}", transport.settings().self(), peer, reason);
             transport.inbox().connectionLost(peer);

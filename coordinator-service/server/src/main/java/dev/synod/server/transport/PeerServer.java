@@ -10,9 +10,11 @@ import dev.synod.server.transport.tls.PeerAuthentication;
 import dev.synod.server.transport.v1.Wire;
 import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +49,9 @@ final class PeerServer {
 
     private final TransportContext transport;
     private final Map<NodeId, IncomingStream> streams = new ConcurrentHashMap<>();
+    /** Open streams for which their node has opened a newer one, the oldest first. */
+    private final SequencedMap<IncomingStream, NodeId> displaced = new LinkedHashMap<>();
+
     private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
     private final AnswerBudget answers = new AnswerBudget();
     private int open;
@@ -74,6 +79,11 @@ final class PeerServer {
         if (refusal.filter(this::isPremature).isPresent()) {
             stream.end(FrameStream.farewell(
                     "node " + transport.settings().self() + " does not know the cluster's members yet"));
+        } else if (refusal.filter(why -> why.reason() == Reason.OTHER_RECEIVER).isPresent()
+                && transport.handshake().isToSameSeries(greeting.orElseThrow())) {
+            var self = transport.settings().self();
+            var farewell = FrameStream.farewell("node " + self + " has this address now");
+            stream.end(farewell.toBuilder().setFound(self.number()).build());
         } else if (refusal.isPresent()) {
             if (refusal.get().reason() == Reason.OLD_RELEASE && isMember(greeting.orElseThrow(), stream)) {
                 transport.inbox().levelNeeded(greeting.orElseThrow().getLevel()); // perhaps it is this node
@@ -157,14 +167,15 @@ final class PeerServer {
             stream.answerBy(new MessageSender(transport, from));
             answers.add(stream);
         }
-        Optional.ofNullable(streams.put(from, stream))
-                .ifPresent(older -> transport.after(TransportContext.SILENCE, () -> endIfReplaced(from, older)));
+        Optional.ofNullable(streams.put(from, stream)).ifPresent(older -> {
+            displaced.put(older, from);
+            transport.after(TransportContext.SILENCE, () -> endIfReplaced(from, older));
+        });
         stream.welcome();
     }
 
-    /** If the newer stream has ended meanwhile, the older one serves again. */
     private void endIfReplaced(NodeId from, IncomingStream older) {
-        if (older.isOpen() && streams.putIfAbsent(from, older) != null) {
+        if (displaced.containsKey(older)) {
             older.end(FrameStream.refusal("node " + from + " opened a newer stream to node "
                     + transport.settings().self()
                     + ". If this happens repeatedly, two processes have the same synod.node.id"));
@@ -199,9 +210,15 @@ final class PeerServer {
         return true;
     }
 
+    /** If the newest stream of a node ends, the one before it serves again. */
     void ended(NodeId from, IncomingStream stream) {
         open--;
+        displaced.remove(stream);
         if (streams.remove(from, stream)) {
+            displaced.reversed().keySet().stream()
+                    .filter(older -> from.equals(displaced.get(older)))
+                    .findFirst()
+                    .ifPresent(older -> streams.put(displaced.remove(older), older));
             transport.inbox().connectionLost(from);
         }
     }

@@ -11,9 +11,6 @@ final class NodeIds {
     /** Operators use ids below this number. */
     private static final int FIRST_OF_OBSERVERS = 1_000_000;
 
-    /** An id and its replacements in the same data directory have the same last three digits. */
-    private static final int SERIES = 1_000;
-
     private static final int DRAWS = 2_000_000;
 
     private NodeIds() {}
@@ -25,7 +22,7 @@ final class NodeIds {
     /** A new id for the node that replaces {@code lost}; none of {@code before}. */
     static NodeId replacementOf(NodeId lost, Collection<NodeId> before) {
         var random = new SecureRandom();
-        return Stream.generate(() -> lost.number() % SERIES + SERIES * (1 + random.nextInt(DRAWS)))
+        return Stream.generate(() -> lost.number() % NodeId.SERIES + NodeId.SERIES * (1 + random.nextInt(DRAWS)))
                 .map(NodeId::new)
                 .filter(id -> !id.equals(lost) && !before.contains(id))
                 .findFirst()
@@ -34,6 +31,6 @@ final class NodeIds {
 
     /** Whether {@code later} may be a replacement id of {@code first}. */
     static boolean isReplacementOf(NodeId later, NodeId first) {
-        return later.number() >= SERIES && later.number() % SERIES == first.number() % SERIES;
+        return later.number() >= NodeId.SERIES && later.isOfSeries(first);
     }
 }

@@ -310,10 +310,30 @@ final class RefusalTest {
             }
             network.await("the end of the newer stream", () -> !heard.losses().isEmpty());
 
-            network.await("a decision", () -> living.end.isDone() || transport.releases().containsKey(TWO));
-
+            assertThat(transport.releases()).as("the older one serves again at once").containsKey(TWO);
+            var displacedLater = welcomed(3);
+            welcomed(3);
+            network.await("the time for older streams is over", displacedLater.end::isDone);
             assertThat(living.end).isNotDone();
         }
+    }
+
+    private RawSender welcomed(int node) throws Exception {
+        var sender = new RawSender(network.at(ONE));
+        callers.add(sender);
+        sender.send(RawSender.greeting(1, "test", node, 1));
+        sender.welcome.get(10, TimeUnit.SECONDS);
+        return sender;
+    }
+
+    @Test
+    void whoAsksForAReplacedNodeIsToldTheNewIdAndNothingIsLogged() throws Exception {
+        network.join(ONE, heard);
+
+        assertThat(endOf(RawSender.greeting(1, "test", 2, 7001)).getFound()).isEqualTo(1);
+        assertThat(log.lines(Level.WARN, "")).isEmpty();
+        assertThat(endOf(RawSender.greeting(1, "test", 2, 7003)).getFound()).as("another series").isZero();
+        assertThat(endOf(RawSender.greeting(1, "other", 2, 7001)).getFound()).as("another cluster").isZero();
     }
 
     @ParameterizedTest
