@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.server.cli.process.ExitCode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +23,11 @@ class PrintedAnswersTest {
             "session":"billing-0@1042","mode":"exclusive","state":"held","fencingToken":1077,"grantedAt":"%s"}],\
             "waiting":[{"hold":"b1","session":"web-1@988","mode":"exclusive","queuePosition":1}]}"""
             .formatted(Instant.now().minus(185, ChronoUnit.MINUTES));
+
+    private static final String AT_A_SIDECAR = """
+            {"clusterId":"a","self":9,"president":2,"ballot":{"round":3,"node":2},"members":[
+            {"id":1,"role":"voter","state":"following"},{"id":2,"role":"voter","state":"presiding"},
+            {"id":3,"role":"voter","state":"following"},{"id":9,"role":"observer","state":"following"}]}""";
 
     private final FakeInstance instance = new FakeInstance();
 
@@ -86,13 +93,16 @@ class PrintedAnswersTest {
     }
 
     @Test
-    void aPauseSaysIfTheJobHasNeverRun() {
+    void pauseAndResumeSayIfTheJobHasNeverRun() {
         instance.answers("PUT /v1/jobs/", "{}")
                 .answers("GET /v1/jobs/invoices/runs", "{\"runs\":[{}]}")
                 .answers("GET /v1/jobs/invoice/runs", "{\"runs\":[]}");
 
         assertThat(instance.run("pause", "invoices", "--reason=x").said().strip()).isEqualTo("paused invoices");
         assertThat(instance.run("pause", "invoice", "--reason=x").said()).contains("Is its name right?");
+        instance.answers("DELETE /v1/jobs/", "{}");
+        assertThat(instance.run("resume", "invoices").said().strip()).isEqualTo("resumed invoices");
+        assertThat(instance.run("resume", "invoice").said()).contains("Is its name right?");
     }
 
     @Test
@@ -201,6 +211,29 @@ class PrintedAnswersTest {
         assertThat(status.said().lines())
                 .anyMatch(line -> line.matches("2 .* presiding +9 +- +20 ms ago"))
                 .anyMatch(line -> line.matches("3 .* following +- +- +-"));
+    }
+
+    @Test
+    void aSidecarSaysThatItDoesNotSeeTheOtherVoters() {
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR)
+                .answers("GET /actuator/health/readiness", "{}")
+                .answers("GET /v1/problems", "{\"problems\":[]}");
+
+        assertThat(instance.run("status").said()).contains("does not see whether the other voters run");
+        assertThat(instance.run("doctor").said()).contains("Not checked: whether the other voters run");
+    }
+
+    @Test
+    void aTransferWithoutANameTriesTheNextVoterIfOneIsRefused() {
+        var answers = new ArrayDeque<>(List.of(
+                "409 {\"type\":\"urn:synod:error:member-change-refused\",\"detail\":\"Node 1 is not reachable.\"}",
+                "{\"president\":3}"));
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR).answers("POST /v1/cluster/transfer", answers::remove);
+
+        var transfer = instance.run("transfer");
+
+        assertThat(transfer.exitCode()).isZero();
+        assertThat(transfer.said()).contains("Node 1 is not reachable.", "president 3");
     }
 
     @Test

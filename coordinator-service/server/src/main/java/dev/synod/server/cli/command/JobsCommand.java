@@ -64,6 +64,12 @@ public final class JobsCommand extends ListingCommand {
         });
     }
 
+    private static void warnIfUnknown(InstanceCommand verb, String job) throws IOException {
+        if (verb.isShownEmpty("/v1/jobs/" + encoded(job) + "/runs?limit=1", "runs")) {
+            verb.out().println("This job has no runs. Is its name right? synod jobs lists all jobs.");
+        }
+    }
+
     private static String pause(String job) {
         return "/v1/jobs/" + encoded(job) + "/pause";
     }
@@ -95,9 +101,7 @@ public final class JobsCommand extends ListingCommand {
         public Integer call() throws IOException {
             instance().put(pause(job), Map.of("reason", reason), WITHIN).orRefuse();
             out().println("paused " + job);
-            if (isShownEmpty("/v1/jobs/" + encoded(job) + "/runs?limit=1", "runs")) {
-                out().println("This job has no runs. Is its name right? synod jobs lists all jobs.");
-            }
+            warnIfUnknown(this, job);
             return 0;
         }
     }
@@ -122,6 +126,7 @@ public final class JobsCommand extends ListingCommand {
         public Integer call() throws IOException {
             instance().delete(pause(job), WITHIN).orRefuse();
             out().println("resumed " + job);
+            warnIfUnknown(this, job);
             return 0;
         }
     }

@@ -111,7 +111,8 @@ public final class LocksCommand extends ListingCommand {
             boolean wasFree = isShownEmpty(path, "holders");
             instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
             out().println(wasFree
-                    ? "Nobody held the lock " + lock + ". Is its name right? synod locks lists those that are held."
+                    ? "Nobody held the lock " + lock + ". If it had a lock delay, that is over now.\n"
+                            + "Is its name right? synod locks lists those that are held."
                     : "Broke the lock " + lock + ".");
             return 0;
         }

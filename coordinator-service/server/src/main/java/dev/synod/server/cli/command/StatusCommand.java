@@ -30,6 +30,9 @@ public final class StatusCommand extends PrintingCommand {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
+    private static final String OBSERVER_NOTE =
+            "\nThis node has no vote, and does not see whether the other voters run. Ask a voter with --url.\n";
+
     @Override
     public Integer call() throws IOException {
         var instance = instance();
@@ -76,7 +79,14 @@ public final class StatusCommand extends PrintingCommand {
                         TextTable.text(cluster.path("appliedThrough")),
                         TextTable.text(cluster.path("firstRetained")),
                         TextTable.text(cluster.path("observers")),
-                        table.fitting(terminal));
+                        table.fitting(terminal) + (isOfObserver(cluster) ? OBSERVER_NOTE : ""));
+    }
+
+    /** Whether this answer of {@code GET /v1/cluster} comes from a node without a vote. */
+    public static boolean isOfObserver(JsonNode cluster) {
+        return cluster.path("members").valueStream()
+                .anyMatch(member -> member.path("id").equals(cluster.path("self"))
+                        && member.path("role").asString("").equals("observer"));
     }
 
     private static void row(JsonNode cluster, JsonNode member, TextTable table) {

@@ -1,11 +1,13 @@
 package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.http.InstanceClient;
-import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.output.TextTable;
+import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -35,24 +37,25 @@ public final class TransferCommand extends InstanceCommand {
     @Override
     public Integer call() throws IOException {
         var instance = instance();
-        var successor = to;
-        if (successor.isEmpty()) {
-            successor = mostAdvanced(instance);
+        var successors = new ArrayDeque<>(to.isPresent() ? List.of(to.get()) : mostAdvancedFirst(instance));
+        while (!successors.isEmpty()) {
+            var reply = instance.post("/v1/cluster/transfer", Map.of("to", successors.remove()), WITHIN);
+            if (reply.status() != 409 || successors.isEmpty()) {
+                out().println("president " + TextTable.text(reply.orRefuse().json().path("president")));
+                return 0;
+            }
+            err().println("synod: " + reply.summary() + " Trying another voter."); // a sidecar cannot know who runs
         }
-        if (successor.isEmpty()) {
-            err().println("synod: no other voter can become president; see synod status");
-            return ExitCode.REFUSED;
-        }
-        var reply = instance.post("/v1/cluster/transfer", Map.of("to", successor.get()), WITHIN).orRefuse();
-        out().println("president " + TextTable.text(reply.json().path("president")));
-        return 0;
+        err().println("synod: no other voter can become president; see synod status");
+        return ExitCode.REFUSED;
     }
 
-    private static Optional<Integer> mostAdvanced(InstanceClient instance) throws IOException {
+    private static List<Integer> mostAdvancedFirst(InstanceClient instance) throws IOException {
         return instance.get("/v1/cluster", WITHIN).json().path("members").valueStream()
                 .filter(member -> member.path("role").asString().equals("voter")
                         && member.path("state").asString().equals("following"))
-                .max(Comparator.comparingLong(member -> member.path("chosenThrough").asLong()))
-                .map(member -> member.path("id").asInt());
+                .sorted(Comparator.comparingLong(member -> -member.path("chosenThrough").asLong()))
+                .map(member -> member.path("id").asInt())
+                .toList();
     }
 }

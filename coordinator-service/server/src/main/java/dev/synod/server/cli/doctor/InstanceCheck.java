@@ -1,5 +1,6 @@
 package dev.synod.server.cli.doctor;
 
+import dev.synod.server.cli.command.StatusCommand;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,6 +64,11 @@ final class InstanceCheck {
                 "quorum",
                 self + " hears the president, node " + president.asString() + ". The cluster has " + voters
                         + (voters == 1 ? " voter." : " voters, and needs " + (voters / 2 + 1) + " of them.")));
+        if (voters > 1 && StatusCommand.isOfObserver(cluster)) {
+            findings.add(Finding.ok(
+                    "voters",
+                    "Not checked: whether the other voters run, because " + self + " has no vote. Ask a voter too."));
+        }
         if (voters % 2 == 0) {
             findings.add(Finding.warning(
                     "even-voters",
