@@ -110,6 +110,11 @@ final class MembershipChanges {
         if (now.members().containsKey(node)) {
             return Passed.now();
         }
+        var abandoned = now.joining().filter(joining -> !inTouch.test(joining)
+                && now.members().getOrDefault(joining, member).address().equals(member.address()));
+        if (abandoned.isPresent()) {
+            return remove(abandoned.get(), inTouch); // its disk was lost too. The node that asks will ask again
+        }
         if (!now.members().containsKey(replaced)) {
             return Passed.not("node " + replaced + " cannot be replaced, because it is not a member; members are "
                     + now.members().keySet());

@@ -26,6 +26,42 @@ class MembershipChangesTest {
                 .isInstanceOf(AdminDecision.Declined.class));
     }
 
+    /** The new disk was lost too, before it could vote. Only one member can join at a time. */
+    @Test
+    void aReplacementTakesThePlaceOfASilentOneThatWasStillJoining() {
+        var table = withoutNode3();
+        askToReplaceNode3(table, 1003, "three:7172");
+
+        askToReplaceNode3(table, 2003, "three:7172");
+        askToReplaceNode3(table, 2003, "three:7172");
+
+        assertThat(table.president().status().membership().configuration().joining()).contains(new NodeId(2003));
+    }
+
+    @Test
+    void butNotThatOfOneAtAnotherAddress() {
+        var table = withoutNode3();
+        askToReplaceNode3(table, 1003, "three:7172");
+
+        askToReplaceNode3(table, 2003, "elsewhere:7172");
+
+        assertThat(table.president().status().membership().configuration().joining()).contains(new NodeId(1003));
+    }
+
+    private static Table withoutNode3() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        table.kill(new NodeId(3));
+        table.advance(Duration.ofSeconds(5));
+        return table;
+    }
+
+    private static void askToReplaceNode3(Table table, int node, String address) {
+        var request = new AdminRequest.Replace(new NodeId(node), address, new NodeId(3));
+        assertThat(table.wait(table.president().administer(request, WITHIN))).isInstanceOf(Answer.Done.class);
+        table.advance(Duration.ofSeconds(2));
+    }
+
     /** It runs and speaks, but with a new disk it can never vote: with one other node it would be no majority. */
     @Test
     void countNoMemberThatCannotVote() {

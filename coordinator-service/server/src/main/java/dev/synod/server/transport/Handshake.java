@@ -113,9 +113,13 @@ final class Handshake {
         return oldRelease(greeting, sender);
     }
 
-    /** Whether the greeting is to a node that this one may have replaced, or that may have replaced this one. */
+    /** Whether the greeting is to an id of this node's series, which the settings do not place elsewhere. */
     boolean isToSameSeries(Wire.Greeting greeting) {
-        return greeting.getTo() > 0 && settings.self().isOfSeries(new NodeId(greeting.getTo()));
+        if (greeting.getTo() < 1) {
+            return false;
+        }
+        var wanted = new NodeId(greeting.getTo());
+        return settings.self().isOfSeries(wanted) && !settings.peers().containsKey(wanted);
     }
 
     /** A node that lacks the feature level would misunderstand the others, whichever of the two connects. */

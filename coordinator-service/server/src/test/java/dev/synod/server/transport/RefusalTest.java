@@ -327,6 +327,14 @@ final class RefusalTest {
     }
 
     @Test
+    void aMemberAtAnotherAddressIsNotTakenForAReplacedNode() throws Exception {
+        var others = Map.of(new NodeId(7001), network.at(TWO));
+        network.start(new TransportSettings("test", ONE, network.at(ONE), others, Security.PLAINTEXT), heard);
+
+        assertThat(endOf(RawSender.greeting(1, "test", 2, 7001)).getReason()).contains("Set the same");
+    }
+
+    @Test
     void whoAsksForAReplacedNodeIsToldTheNewIdAndNothingIsLogged() throws Exception {
         network.join(ONE, heard);
 
