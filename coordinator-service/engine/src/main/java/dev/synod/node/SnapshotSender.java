@@ -29,20 +29,23 @@ final class SnapshotSender {
     /** Heartbeat intervals for which a snapshot stays in memory after the last request for a part. */
     private static final int HEARTBEATS_TO_KEEP = 200;
 
-    private record Shipping(Snapshot snapshot, long askedAt, Map<NodeId, Long> to) {}
+    /**
+     * The snapshot in memory, and what peers have of it.
+     *
+     * @param to when peers were last sent a part
+     * @param fetching when peers last asked for a part. They get no first part meanwhile: copies of it would fill a
+     *     slow link
+     * @param offered peers that were sent the first part. A repeated offer has no bytes: a peer that lacks them asks
+     *     for them
+     */
+    private record Shipping(
+            Snapshot snapshot, long askedAt, Map<NodeId, Long> to, Map<NodeId, Long> fetching, Set<NodeId> offered) {}
 
     private final Transport transport;
     private final ConsensusDriver consensus;
     private final LedgerRoom room;
     private final long heartbeat;
     private final Map<NodeId, Integer> partsInTurn = new HashMap<>();
-
-    /** When peers last asked for a part. They get no first part meanwhile: copies of it would fill a slow link. */
-    private final Map<NodeId, Long> fetching = new HashMap<>();
-
-    /** Peers that were sent the first part. A repeated offer has no bytes: a peer that lacks them asks for them. */
-    private final Set<NodeId> offered = new HashSet<>();
-
     private Optional<Shipping> shipping = Optional.empty();
     private Optional<LearningMember> learner = Optional.empty();
 
@@ -63,8 +66,10 @@ final class SnapshotSender {
     /** @param known the last slot that a peer says it knows */
     void heartbeatDue(long now, Function<NodeId, Slot> known) {
         shipping = shipping.filter(sent -> now - sent.askedAt() <= HEARTBEATS_TO_KEEP * heartbeat);
-        shipping.ifPresent(sent -> sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat));
-        fetching.values().removeIf(at -> now - at > SnapshotService.HEARTBEATS_TO_GIVE_UP * heartbeat);
+        shipping.ifPresent(sent -> {
+            sent.to().values().removeIf(at -> now - at > HEARTBEATS_FOR_FIRST_PART * heartbeat);
+            sent.fetching().values().removeIf(at -> now - at > SnapshotService.HEARTBEATS_TO_GIVE_UP * heartbeat);
+        });
         learner.ifPresent(member -> member.knows(known.apply(member.node()), now));
         learner.filter(member -> member.silentFor(now) > HEARTBEATS_TO_KEEP * heartbeat)
                 .ifPresent(member -> stalled.add(member.node()));
@@ -80,8 +85,10 @@ final class SnapshotSender {
     }
 
     void onConnectionLost(NodeId peer) {
-        fetching.remove(peer);
-        offered.remove(peer);
+        shipping.ifPresent(sent -> {
+            sent.fetching().remove(peer);
+            sent.offered().remove(peer);
+        });
     }
 
     /** Whether a peer may be fetching the snapshot in memory. */
@@ -114,10 +121,10 @@ final class SnapshotSender {
     /** Sends the first part of the snapshot in memory. Returns false if there is none that is new enough. */
     boolean offer(NodeId peer, long now) {
         var usable = shipping.filter(sent -> !sent.snapshot().through().isBelow(consensus.truncated()));
-        usable.filter(sent -> !fetching.containsKey(peer)).ifPresent(sent -> {
+        usable.filter(sent -> !sent.fetching().containsKey(peer)).ifPresent(sent -> {
             long before = sent.to().getOrDefault(peer, now - HEARTBEATS_FOR_FIRST_PART * heartbeat);
             if (now - before >= HEARTBEATS_FOR_FIRST_PART * heartbeat) { // else it is on its way, perhaps slowly
-                send(peer, 0, offered.add(peer) ? PART_BYTES : 0, now);
+                send(peer, 0, sent.offered().add(peer) ? PART_BYTES : 0, now);
             }
         });
         return usable.isPresent();
@@ -125,10 +132,8 @@ final class SnapshotSender {
 
     /** Sends the first part of this snapshot, which replaces the one in memory. */
     void offer(NodeId peer, Snapshot snapshot, long now) {
-        shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>()));
-        fetching.clear();
-        offered.clear();
-        offered.add(peer);
+        var offered = new HashSet<>(Set.of(peer));
+        shipping = Optional.of(new Shipping(snapshot, now, new HashMap<>(), new HashMap<>(), offered));
         send(peer, 0, PART_BYTES, now);
     }
 
@@ -138,6 +143,7 @@ final class SnapshotSender {
             if (stalled.remove(from)) {
                 teach(from, asked.get(), 0, now);
             }
+            var fetching = shipping.orElseThrow().fetching();
             if (ask.offset() + PART_BYTES >= asked.get().bytes().length) {
                 fetching.remove(from); // the last part. If the whole turns out damaged, the peer must begin again
             } else if (ask.offset() > 0) {
@@ -153,7 +159,7 @@ final class SnapshotSender {
             byte[] bytes = snapshot.bytes();
             if (offset < bytes.length) {
                 sent.to().put(peer, now);
-                shipping = Optional.of(new Shipping(snapshot, now, sent.to()));
+                shipping = Optional.of(new Shipping(snapshot, now, sent.to(), sent.fetching(), sent.offered()));
                 teach(peer, snapshot, offset, now);
                 int end = (int) Math.min(bytes.length, offset + most);
                 byte[] part = Arrays.copyOfRange(bytes, (int) offset, end);
