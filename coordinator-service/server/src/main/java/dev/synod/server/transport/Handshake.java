@@ -16,6 +16,8 @@ final class Handshake {
         OTHER_VERSION,
         OTHER_CLUSTER,
         OTHER_RECEIVER,
+        /** The caller wants a node that this one may have replaced. That is nobody's mistake. */
+        REPLACED_RECEIVER,
         MY_OWN_ID,
         NO_NODE,
         OTHER_FOUNDING,
@@ -97,6 +99,9 @@ final class Handshake {
                     + "each node its own"
                     + " synod.node.id and its own address in synod.cluster.members");
         }
+        if (isToReplacedNode(greeting)) {
+            return refused(Reason.REPLACED_RECEIVER, "node " + settings.self() + " has this address now");
+        }
         if (greeting.getTo() != settings.self().number()) {
             return refused(Reason.OTHER_RECEIVER, sender + " wants to reach node "
                     + Integer.toUnsignedString(greeting.getTo()) + ", but found node " + settings.self()
@@ -113,9 +118,9 @@ final class Handshake {
         return oldRelease(greeting, sender);
     }
 
-    /** Whether the greeting is to an id of this node's series, which the settings do not place elsewhere. */
-    boolean isToSameSeries(Wire.Greeting greeting) {
-        if (greeting.getTo() < 1) {
+    /** Whether the greeting is to another id of this node's series, which the settings do not place elsewhere. */
+    private boolean isToReplacedNode(Wire.Greeting greeting) {
+        if (greeting.getTo() < 1 || greeting.getTo() == settings.self().number()) {
             return false;
         }
         var wanted = new NodeId(greeting.getTo());

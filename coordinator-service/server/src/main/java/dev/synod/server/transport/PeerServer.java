@@ -79,11 +79,9 @@ final class PeerServer {
         if (refusal.filter(this::isPremature).isPresent()) {
             stream.end(FrameStream.farewell(
                     "node " + transport.settings().self() + " does not know the cluster's members yet"));
-        } else if (refusal.filter(why -> why.reason() == Reason.OTHER_RECEIVER).isPresent()
-                && transport.handshake().isToSameSeries(greeting.orElseThrow())) {
-            var self = transport.settings().self();
-            var farewell = FrameStream.farewell("node " + self + " has this address now");
-            stream.end(farewell.toBuilder().setFound(self.number()).build());
+        } else if (refusal.filter(why -> why.reason() == Reason.REPLACED_RECEIVER).isPresent()) {
+            var farewell = FrameStream.farewell(refusal.get().sentence());
+            stream.end(farewell.toBuilder().setFound(transport.settings().self().number()).build());
         } else if (refusal.isPresent()) {
             if (refusal.get().reason() == Reason.OLD_RELEASE && isMember(greeting.orElseThrow(), stream)) {
                 transport.inbox().levelNeeded(greeting.orElseThrow().getLevel()); // perhaps it is this node
