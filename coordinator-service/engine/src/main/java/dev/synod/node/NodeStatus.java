@@ -8,6 +8,7 @@ import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An immutable snapshot of a node's status, for health, metrics and {@code GET /v1/cluster}.
@@ -36,6 +37,19 @@ public record NodeStatus(
         int pending,
         long lastTurnNanos) {
 
+    /**
+     * Whether this node knows that {@code peer} is a voter without a connection to it. Every voter connects to every
+     * other, so only a voter can know that.
+     *
+     * @param connected this node and those that have a connection to it; empty if the transport does not tell
+     */
+    public boolean lacksConnection(NodeId peer, Set<NodeId> connected) {
+        return membership.voting()
+                && connected.contains(self)
+                && membership.configuration().isVoter(peer)
+                && !connected.contains(peer);
+    }
+
     public enum Role {
         FOLLOWING,
         PROBING,
@@ -52,7 +66,7 @@ public record NodeStatus(
      * @param voting whether this node votes
      * @param settled whether no change is in progress
      * @param source the node from which this one learns, if it does not vote
-     * @param obstacle why this node does not vote although it is a member, and the remedy; empty if it votes
+     * @param obstacle why this node does not vote although it is meant to, and the remedy; empty if it votes
      * @param replaced whether the cluster knows this node's id by another disk, so that it needs a new id
      */
     public record Membership(

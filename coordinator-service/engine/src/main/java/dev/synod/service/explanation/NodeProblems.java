@@ -67,7 +67,7 @@ public final class NodeProblems {
         problems.lookAtPresidency(releases.keySet());
         problems.lookAtStorage();
         problems.lookAtMemory();
-        problems.lookAtPeers(releases);
+        problems.lookAtPeers(releases.keySet());
         problems.lookAtReleases(releases);
         return problems.found;
     }
@@ -181,13 +181,11 @@ public final class NodeProblems {
                         : "More heap does not raise the limit. If they need more, divide them among clusters.");
     }
 
-    /** @param connected this node, and those that have a connection to it. Every voter connects to every other */
-    private void lookAtPeers(SortedMap<NodeId, NodeRelease> connected) {
+    /** @param connected this node, and those that have a connection to it */
+    private void lookAtPeers(Set<NodeId> connected) {
         boolean presides = node.role() == NodeStatus.Role.PRESIDING;
-        boolean knowsConnections = node.membership().voting() && connected.containsKey(node.self());
         for (var peer : node.peers()) {
-            boolean isVoter = node.membership().configuration().isVoter(peer.id());
-            boolean isUnconnected = knowsConnections && isVoter && !connected.containsKey(peer.id());
+            boolean isUnconnected = node.lacksConnection(peer.id(), connected);
             boolean isUnheard = presides && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
             if (isUnconnected && !presides) {
                 add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START);

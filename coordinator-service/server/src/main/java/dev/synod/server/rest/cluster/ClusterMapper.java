@@ -152,15 +152,11 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
         boolean joins = role(peer.id()).equals(OBSERVER);
         if (standing.role() != NodeStatus.Role.PRESIDING) {
             // A follower hears only the president. It assumes that the other members follow, if they are connected.
-            return joins ? CATCHING_UP : lacksConnection(peer.id()) ? UNREACHABLE : FOLLOWING;
+            boolean isUnconnected = standing.lacksConnection(peer.id(), facts.releases().get().keySet());
+            return joins ? CATCHING_UP : isUnconnected ? UNREACHABLE : FOLLOWING;
         }
         boolean isBehind = peer.chosenThrough().plus(FAR_BEHIND).isBelow(standing.chosenThrough());
         return !isHeard ? UNREACHABLE : isBehind || joins || peer.failsToVote() ? CATCHING_UP : FOLLOWING;
-    }
-
-    /** Every voter connects to every other, and says its release when it does. */
-    private boolean lacksConnection(NodeId voter) {
-        return standing.membership().voting() && release(standing.self()).isPresent() && release(voter).isEmpty();
     }
 
     /** The node's address. The settings have precedence over the ledger, as for the node itself. */
