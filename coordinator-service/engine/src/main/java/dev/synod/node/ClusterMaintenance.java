@@ -10,7 +10,6 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -56,6 +55,7 @@ final class ClusterMaintenance {
     private final ObserverFeed observers;
     private final ObserverSync sync;
     private final MembershipChanges membership;
+    private final Replacement replacement;
     private final PendingAdminRequests adminRequests = new PendingAdminRequests();
     private final SnapshotService snapshots;
     private final SnapshotRequests snapshotRequests;
@@ -81,6 +81,7 @@ final class ClusterMaintenance {
         memory = new MemoryLimit(settings, consensus, reports, loop);
         var upgrade = new Upgrade(settings, observers, reports);
         membership = new MembershipChanges(settings, consensus, observers, upgrade, memory);
+        replacement = new Replacement(settings);
         snapshots = new SnapshotService(settings, ports, consensus, loop.state(), loop.later(), digests::computed);
         snapshotRequests = new SnapshotRequests(snapshots, ports.clock());
         slowness = new SlowPresidency(settings, reports);
@@ -138,7 +139,7 @@ final class ClusterMaintenance {
         } else {
             reports.expect(List.of(), now);
             report();
-            if (adminRequests.isEmpty()) {
+            if (adminRequests.isEmpty() && consensus.delivery().last().isAbove(Slot.ZERO)) {
                 askToReplace();
             }
         }
@@ -189,23 +190,12 @@ final class ClusterMaintenance {
         }
     }
 
-    /** Asks the president to let this node replace a lost member. Repeats this until the node is a member. */
     private void askToReplace() {
-        boolean isNew = !consensus.configuration().members().containsKey(settings.self());
-        var wanted = settings.replaces().filter(lost -> isNew && consensus.delivery().last().isAbove(Slot.ZERO));
-        var address = settings.address().orElse("");
-        wanted.ifPresent(lost -> adminRequests.add(
-                new AdminRequest.Replace(settings.self(), address, latestOf(lost, address)),
-                new CompletableFuture<>()));
-    }
-
-    /** The member that has replaced {@code lost} at this address, or else {@code lost}. A new disk knows only that. */
-    private NodeId latestOf(NodeId lost, String address) {
-        return consensus.configuration().members().entrySet().stream()
-                .filter(member -> member.getKey().isOfSeries(lost) && member.getValue().address().equals(address))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(lost);
+        replacement.request(consensus.configuration()).ifPresent(request -> {
+            var answer = new CompletableFuture<Answer<AdminDecision>>();
+            var unused = answer.thenAccept(said -> replacement.answered(request, said, ports.clock().nanos()));
+            adminRequests.add(request, answer);
+        });
     }
 
     private boolean isOpen() {
@@ -429,9 +419,13 @@ final class ClusterMaintenance {
 
     NodeStatus.Membership membership() {
         var right = consensus.votingRight();
+        var why = obstacle()
+                .or(right::obstacle)
+                .or(memory::obstacle)
+                .or(() -> replacement.obstacle(consensus.configuration()));
         return new NodeStatus.Membership(
                 consensus.configuration(), consensus.governing(), consensus.isVoter(), consensus.isSettled(),
-                sync.source(), obstacle().or(right::obstacle).or(memory::obstacle), right.isReplaced());
+                sync.source(), why, right.isReplaced());
     }
 
     NodeStatus.Storage storage(Duration longestTurn) {

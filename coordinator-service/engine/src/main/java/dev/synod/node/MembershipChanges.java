@@ -111,7 +111,7 @@ final class MembershipChanges {
             return Passed.now();
         }
         var abandoned = now.joining().filter(joining -> !inTouch.test(joining)
-                && now.members().getOrDefault(joining, member).address().equals(member.address()));
+                && now.membersAt(member.address()).anyMatch(joining::equals));
         if (abandoned.isPresent()) {
             return remove(abandoned.get(), inTouch); // its disk was lost too. The node that asks will ask again
         }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The members of the cluster and its feature level. A configuration is itself a decree: chosen in slot <i>i</i>, it
@@ -57,6 +58,13 @@ public record Configuration(int level, SortedMap<NodeId, Member> members, Sorted
     public boolean isVoter(NodeId node, DiskId disk) {
         var member = members.get(node);
         return member != null && member.votes() && member.disk().equals(Optional.of(disk));
+    }
+
+    /** The members with this address: usually one, and two while one replaces the other. */
+    public Stream<NodeId> membersAt(String address) {
+        return members.entrySet().stream()
+                .filter(entry -> entry.getValue().address().equals(address))
+                .map(Map.Entry::getKey);
     }
 
     /** Returns a copy in which the voter {@code node} votes with this disk. */

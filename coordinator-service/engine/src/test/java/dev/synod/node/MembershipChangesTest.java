@@ -48,6 +48,38 @@ class MembershipChangesTest {
         assertThat(table.president().status().membership().configuration().joining()).contains(new NodeId(1003));
     }
 
+    /** A second process was started with the settings of a voter that runs. */
+    @Test
+    void aReplacementThatIsDeclinedForLongSaysWhy() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        table.startInPlaceOf(new NodeId(1003), new NodeId(3));
+
+        table.advance(Duration.ofSeconds(5));
+        assertThat(table.node(1003).status().membership().obstacle()).isEmpty();
+        table.advance(Duration.ofSeconds(10));
+        assertThat(table.node(1003).status().membership().obstacle().orElseThrow())
+                .contains("place of node 3", "stop node 1003", "node 3 is still running");
+
+        table.kill(new NodeId(3));
+        table.advance(Duration.ofSeconds(5));
+        assertThat(table.node(1003).status().membership().voting()).isTrue();
+        assertThat(table.node(1003).status().membership().obstacle()).isEmpty();
+    }
+
+    @Test
+    void aReplacementThatWasRemovedAsksNoMore() {
+        var table = withoutNode3();
+        table.startInPlaceOf(new NodeId(1003), new NodeId(3));
+        table.advance(Duration.ofSeconds(5));
+
+        table.wait(table.president().administer(new AdminRequest.Remove(new NodeId(1003)), WITHIN));
+        table.advance(Duration.ofSeconds(15));
+
+        assertThat(table.node(1003).status().membership().governing().removed()).contains(new NodeId(1003));
+        assertThat(table.node(1003).status().membership().obstacle()).isEmpty();
+    }
+
     private static Table withoutNode3() {
         var table = new Table(3);
         table.advance(Duration.ofSeconds(2));

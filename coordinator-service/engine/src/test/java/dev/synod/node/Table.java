@@ -99,10 +99,20 @@ final class Table {
     }
 
     void start(NodeId self) {
-        var pace = new NodeSettings.Pace(HEARTBEAT, PATIENCE);
+        start(self, Optional.empty());
+    }
+
+    /** Starts a new node at the address of a first member, whose place it wants. */
+    void startInPlaceOf(NodeId self, NodeId lost) {
+        start(self, Optional.of(lost));
+    }
+
+    private void start(NodeId self, Optional<NodeId> replaces) {
+        var members = Founders.addresses(voters);
+        var address = Optional.ofNullable(members.get(replaces.orElse(self)));
         var own = limits.withCapacity(capacities.getOrDefault(self, limits.capacity()));
-        var settings = NodeSettings.founding(self, Founders.addresses(voters), pace, own)
-                .withLevel(levels.getOrDefault(self, FeatureLevel.NEWEST));
+        int level = levels.getOrDefault(self, FeatureLevel.NEWEST);
+        var settings = new NodeSettings(self, members, address, replaces, HEARTBEAT, PATIENCE, own, level);
         var memory = journals.computeIfAbsent(self, any -> new ReplayableJournal(() -> standStill(self)));
         Transport transport = (to, message) -> {
             note(message);
