@@ -5,9 +5,7 @@ import dev.synod.node.PeerMessage.Follow;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect.Founded;
-import dev.synod.paxos.FoundingAttempt;
 import dev.synod.paxos.Member;
-import dev.synod.paxos.Message.AskFounding;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.ArrayList;
@@ -103,11 +101,6 @@ final class ObserverSync {
             }
         }
         connect();
-        if (consensus.votingRight().isFounding()) {
-            // No first member may be left to say that the cluster is founded. This question asks for no promise.
-            var question = new PeerMessage.Consensus(new AskFounding(FoundingAttempt.NONE));
-            replacements.values().forEach(node -> ports.transport().send(node, question));
-        }
     }
 
     private boolean needsSource() {
@@ -273,6 +266,7 @@ final class ObserverSync {
         if (knownNodes().containsKey(expected)) {
             replacements.put(expected, found);
         }
+        consensus.votingRight().setReplacements(replacements.values());
         if (source.equals(Optional.of(expected)) && candidateSources().containsKey(found)) {
             source = Optional.of(found);
             toldAt = now;

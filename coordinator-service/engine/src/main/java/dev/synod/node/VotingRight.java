@@ -16,6 +16,7 @@ import dev.synod.paxos.PaxosNode;
 import dev.synod.paxos.Slot;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,6 +101,11 @@ final class VotingRight {
         var effects = new ArrayList<>(founding.onHeartbeatDue());
         effects.addAll(history.onHeartbeatDue());
         return check(effects);
+    }
+
+    /** See {@link Founding#setReplacements}. */
+    void setReplacements(Collection<NodeId> nodes) {
+        founding.setReplacements(nodes);
     }
 
     /** See {@link PaxosNode#confirmation}. */
@@ -287,14 +293,20 @@ final class VotingRight {
         }
         if (!founding.founder().equals(self)) {
             return Optional.of("it waits for node " + founding.founder() + ", which founds the cluster. If that node"
-                    + " runs, its log says why it waits. If it never starts, run synod found --without "
-                    + founding.founder());
+                    + " runs, its log says why it waits. " + withoutAdvice(founding.founder()));
         }
         if (!founding.restoredOtherwise().isEmpty()) {
             return Optional.of("nodes " + founding.restoredOtherwise() + " hold another restored state than node "
                     + self + ". Restore the same snapshot on all of them");
         }
-        return Optional.of("it founds the cluster when nodes " + founding.missing() + " have started too. If one of"
-                + " them never will, run synod found --without " + founding.missing().iterator().next());
+        return Optional.of("it founds the cluster when nodes " + founding.missing() + " have started too. "
+                + withoutAdvice(founding.missing().iterator().next()));
+    }
+
+    /** An empty disk cannot tell a new cluster from one whose other disks are lost or silent. */
+    private static String withoutAdvice(NodeId silent) {
+        return "Only if node " + silent + " has never run, and never will, run synod found --without " + silent
+                + ". If the cluster has run before, that would found a second, empty one: start node " + silent
+                + ", or restore a backup";
     }
 }

@@ -7,6 +7,7 @@ import dev.synod.paxos.Message.AskFounding;
 import dev.synod.paxos.Message.EmptyDisk;
 import dev.synod.paxos.Message.OfFounding;
 import dev.synod.paxos.Message.TellFounded;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class Founding {
     private Optional<Founded> record = Optional.empty();
     private Optional<Configuration> named = Optional.empty();
     private final Set<NodeId> excused = new TreeSet<>();
+    private List<NodeId> replacements = List.of();
     private FoundingAttempt answered = FoundingAttempt.NONE;
     private Slot first = Slot.ZERO.next();
     private long restored;
@@ -149,8 +151,19 @@ public final class Founding {
         return effects.taken();
     }
 
+    /**
+     * Names the nodes that answer at the addresses of first members. They are asked too, because no first member may be
+     * left to say that the cluster is founded. That question asks for no promise.
+     */
+    public void setReplacements(Collection<NodeId> nodes) {
+        replacements = List.copyOf(nodes);
+    }
+
     /** Call this once per heartbeat interval. Repeats unanswered questions. */
     public List<Effect> onHeartbeatDue() {
+        if (isUnderWay()) {
+            replacements.forEach(node -> send(node, new AskFounding(FoundingAttempt.NONE)));
+        }
         if (named.isPresent()) {
             ask();
         }

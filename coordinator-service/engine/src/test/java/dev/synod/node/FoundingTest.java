@@ -13,6 +13,7 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +105,48 @@ class FoundingTest {
         assertThat(table.node(3).status().membership().voting()).isTrue();
         table.kill(ONE);
         assertThat(acquire(table, 3, "three").toString()).contains("LockUnavailable");
+    }
+
+    /** Two empty disks cannot tell this from a new cluster, and the command would found a second one. */
+    @Test
+    void warnsOfFoundingWithoutAMemberThatMayHaveRun() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        table.kill(THREE);
+        for (var node : List.of(ONE, TWO)) {
+            table.loseDisk(node);
+        }
+
+        table.start(ONE);
+        table.start(TWO);
+        table.advance(Duration.ofSeconds(2));
+
+        table.all().forEach(node -> assertThat(node.status().membership().obstacle().orElseThrow())
+                .contains("has never run", "would found a second, empty one"));
+    }
+
+    /** No first member is left to say that the cluster exists. */
+    @Test
+    void learnsOfTheClusterFromTheNodesThatReplacedTheFirstMembers() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        for (var lost : List.of(TWO, THREE)) {
+            table.loseDisk(lost);
+            table.startInPlaceOf(new NodeId(1000 + lost.number()), lost);
+            table.advance(Duration.ofSeconds(10));
+        }
+        table.loseDisk(ONE);
+        table.advance(Duration.ofSeconds(2));
+        // Nodes that connect to a new disk would tell it, too.
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.Remembered remembered));
+        table.start(ONE);
+        table.advance(Duration.ofSeconds(2));
+        assertThat(table.node(1).status().membership().replaced()).isFalse();
+
+        table.node(1).replaced(TWO, new NodeId(1002));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(table.node(1).status().membership().replaced()).isTrue();
     }
 
     /** Only the lowest id may found, and it remembers nothing of the first time. */
