@@ -224,6 +224,17 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void membersSaysOnlyAtASidecarThatItDoesNotSeeTheOtherVoters() {
+        var members = "{\"members\":[{\"id\":1,\"role\":\"voter\",\"state\":\"following\"}],\"changes\":[]}";
+        instance.answers("GET /v1/cluster/members", members).answers("GET /v1/cluster", AT_A_SIDECAR);
+
+        assertThat(instance.run("members").said()).contains("following", "does not see whether the other voters run");
+        assertThat(instance.run("members", "--output=json").said().strip()).isEqualTo(members);
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR.replace("\"self\":9", "\"self\":1"));
+        assertThat(instance.run("members").said()).contains("following").doesNotContain("does not see");
+    }
+
+    @Test
     void aTransferWithoutANameTriesTheNextVoterIfOneIsRefused() {
         var answers = new ArrayDeque<>(List.of(
                 "409 {\"type\":\"urn:synod:error:member-change-refused\",\"detail\":\"Node 1 is not reachable.\"}",

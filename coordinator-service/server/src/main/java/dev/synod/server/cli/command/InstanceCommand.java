@@ -1,5 +1,6 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.http.InstanceOptions;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,18 +47,19 @@ public abstract class InstanceCommand implements Callable<Integer> {
         return parsed != null && parsed.hasMatchedOption("--url");
     }
 
-    /**
-     * Whether the instance shows an empty list in this field. It is for hints, which must not keep a verb from its
-     * action: false if there is no answer soon, or if the caller lacks the right to read.
-     */
+    /** Whether the instance shows an empty list in this field; false if {@link #readForHint} gets no such answer. */
     protected final boolean isShownEmpty(String path, String field) throws InterruptedIOException {
+        return readForHint(path).filter(reply -> reply.ok() && reply.json().path(field).isEmpty()).isPresent();
+    }
+
+    /** Reads for a hint, which must not keep a verb from its action. Empty if there is no answer soon. */
+    protected final Optional<HttpReply> readForHint(String path) throws InterruptedIOException {
         try {
-            var reply = instance().get(path, FOR_A_HINT);
-            return reply.ok() && reply.json().path(field).isEmpty();
+            return Optional.of(instance().get(path, FOR_A_HINT));
         } catch (InterruptedIOException interrupted) {
             throw interrupted;
         } catch (IOException unanswered) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -48,7 +48,10 @@ public final class MembersCommand extends PrintingCommand {
     @Override
     public Integer call() throws IOException {
         var reply = instance().get(PATH, WITHIN).orRefuse().json();
-        print(reply, () -> page(reply, terminal()));
+        var note = isJson()
+                ? ""
+                : readForHint("/v1/cluster").map(HttpReply::json).map(StatusCommand::observerNote).orElse("");
+        print(reply, () -> page(reply, terminal()) + note);
         return 0;
     }
 

@@ -79,7 +79,12 @@ public final class StatusCommand extends PrintingCommand {
                         TextTable.text(cluster.path("appliedThrough")),
                         TextTable.text(cluster.path("firstRetained")),
                         TextTable.text(cluster.path("observers")),
-                        table.fitting(terminal) + (isOfObserver(cluster) ? OBSERVER_NOTE : ""));
+                        table.fitting(terminal) + observerNote(cluster));
+    }
+
+    /** The note below a table of members, if this answer of {@code GET /v1/cluster} comes from an observer. */
+    static String observerNote(JsonNode cluster) {
+        return isOfObserver(cluster) ? OBSERVER_NOTE : "";
     }
 
     /** Whether this answer of {@code GET /v1/cluster} comes from a node without a vote. */
