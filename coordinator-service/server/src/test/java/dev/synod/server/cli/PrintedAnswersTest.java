@@ -214,6 +214,15 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void onlyAVoterSaysThatItNeverHeardThePresident() {
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR).answers("GET /actuator/health/readiness", "{}");
+
+        assertThat(instance.run("status").said()).containsPattern("presiding +- +- +-\n").doesNotContain("never");
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR.replace("\"self\":9", "\"self\":1"));
+        assertThat(instance.run("status").said()).containsPattern("presiding +- +- +never\n");
+    }
+
+    @Test
     void aSidecarSaysThatItDoesNotSeeTheOtherVoters() {
         instance.answers("GET /v1/cluster", AT_A_SIDECAR)
                 .answers("GET /actuator/health/readiness", "{}")

@@ -120,6 +120,10 @@ public final class StatusCommand extends PrintingCommand {
         if (member.path("id").equals(cluster.path("self"))) {
             return "answers";
         }
-        return heard.isNumber() ? heard.asLong() + " ms ago" : "never";
+        if (heard.isNumber()) {
+            return heard.asLong() + " ms ago";
+        }
+        // An observer may hear of the president from another node, and not from the president itself.
+        return isOfObserver(cluster) && member.path("id").equals(cluster.path("president")) ? "-" : "never";
     }
 }
