@@ -70,6 +70,22 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void aLockWithoutAHolderIsShownWithItsLockDelay() {
+        var delay = "Nobody gets it for another 20 seconds: its lock delay is running.";
+        instance.answers("GET /v1/locks/", "{\"holders\":[],\"waiting\":[]}")
+                .answers("GET /v1/locks/awaited", "{\"holders\":[],\"waiting\":[{\"session\":\"web-1@988\"}]}")
+                .answers("GET /v1/locks/free/explanation", "{\"answer\":\"Free.\",\"reasons\":[{\"code\":\"free\"}]}");
+        List.of("ledger", "awaited").forEach(lock -> instance.answers(
+                "GET /v1/locks/" + lock + "/explanation",
+                "{\"answer\":\"" + delay + "\",\"reasons\":[{\"code\":\"lock-delay\"}]}"));
+
+        assertThat(instance.run("locks", "ledger").said()).contains(delay, "synod why lock ledger");
+        assertThat(instance.run("locks", "awaited").said()).contains("web-1@988", delay);
+        assertThat(instance.run("locks", "free").said())
+                .isEqualTo("Nobody holds the lock free, and nobody waits for it.\n");
+    }
+
+    @Test
     void anOperatorsActionNeedsAReasonAndSendsIt() {
         instance.answers("DELETE /v1/locks/ledger", "{}");
 

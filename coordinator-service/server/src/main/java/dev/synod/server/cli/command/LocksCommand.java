@@ -1,7 +1,9 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
+import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -60,6 +62,7 @@ public final class LocksCommand extends ListingCommand {
     @Override
     void showOne(InstanceClient instance, String one) throws IOException {
         var lock = instance.get("/v1/locks/" + encoded(one), WITHIN).orRefuse().json();
+        var delay = isJson() || !lock.path("holders").isEmpty() ? "" : delayNote(one);
         print(lock, () -> {
             var table = new TextTable("SESSION", "STATE", "MODE", "FOR", "FENCING TOKEN", "HOLD");
             lock.path("holders").forEach(hold -> table.row(
@@ -76,10 +79,20 @@ public final class LocksCommand extends ListingCommand {
                     "-",
                     "-",
                     TextTable.text(hold.path("hold"))));
-            return table.isEmpty()
-                    ? "Nobody holds the lock " + one + ", and nobody waits for it.\n"
-                    : table.fitting(terminal());
+            var nobody = "Nobody holds the lock " + one + ", and nobody waits for it.\n";
+            return (table.isEmpty() ? nobody : table.fitting(terminal())) + delay;
         });
+    }
+
+    /** The note about a running lock delay. The API shows the delay only in the lock's explanation. */
+    private String delayNote(String lock) throws IOException {
+        return readForHint("/v1/locks/" + encoded(lock) + "/explanation")
+                .map(HttpReply::json)
+                .filter(why -> why.path("reasons").valueStream()
+                        .anyMatch(reason -> reason.path("code").asString("").equals("lock-delay")))
+                .map(why -> "\n%s\nFor details, use synod why lock %s.\n"
+                        .formatted(Terminal.printable(why.path("answer").asString("")), lock))
+                .orElse("");
     }
 
     /** Breaks a lock. */
