@@ -108,6 +108,25 @@ class PrintedAnswersTest {
         assertThat(instance.run("locks", "break", "secret", "--reason=x").said()).startsWith("Broke the lock secret.");
     }
 
+    /** The API answers 410 without a position for any id that is older than the ends it remembers. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"id":"web@7"}                                                   | 0 | ended: web@7
+            404 {"type":"urn:synod:error:no-such-session"}                   | 1 | Is its id right?
+            410 {"type":"urn:synod:error:session-expired"}                   | 1 | Is its id right?
+            410 {"type":"urn:synod:error:session-expired","endedPosition":9} | 0 | already ended: web@7
+            403 {"type":"urn:synod:error:forbidden"}                         | 0 | did not say whether it was open
+            """)
+    void aSessionIsCalledEndedOnlyIfItExisted(String read, int exitCode, String said) {
+        instance.answers("GET /v1/sessions/", read).answers("DELETE /v1/sessions/", "{}");
+
+        var end = instance.run("sessions", "end", "web@7", "--reason=x");
+
+        assertThat(end.said()).contains(said);
+        assertThat(end.exitCode()).isEqualTo(exitCode);
+        assertThat(instance.requests()).endsWith("DELETE /v1/sessions/web%407?reason=x");
+    }
+
     @Test
     void pauseAndResumeSayIfTheJobHasNeverRun() {
         instance.answers("PUT /v1/jobs/", "{}")

@@ -1,9 +1,11 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
+import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -85,6 +87,7 @@ public final class SessionsCommand extends ListingCommand {
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
                 " 0:the session has ended",
+                " 1:the cluster knows no such session",
                 "69:no instance answered",
                 "77:the instance refused; the message says why"
             },
@@ -99,9 +102,22 @@ public final class SessionsCommand extends ListingCommand {
 
         @Override
         public Integer call() throws IOException {
-            var path = "/v1/sessions/" + encoded(session) + "?reason=" + encoded(reason);
-            instance().delete(path, WITHIN).orRefuse();
-            out().println("ended: " + session);
+            var path = "/v1/sessions/" + encoded(session);
+            var before = readForHint(path); // the DELETE succeeds for any id
+            instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
+            var problem = before.flatMap(HttpReply::problem).orElse("");
+            if (before.filter(HttpReply::ok).isPresent()) {
+                out().println("ended: " + session);
+            } else if (before.filter(reply -> reply.json().path("endedPosition").isNumber()).isPresent()) {
+                out().println("already ended: " + session);
+            } else if (problem.equals("no-such-session") || problem.equals("session-expired")) {
+                // Without a position, session-expired is the answer for any old id, also for a mistyped one.
+                err().println("synod: the cluster knows no session " + session
+                        + ". Is its id right? synod sessions lists those that are open.");
+                return ExitCode.FAILED;
+            } else {
+                out().println("Session " + session + " is not open now. The instance did not say whether it was open.");
+            }
             return 0;
         }
     }
