@@ -96,6 +96,18 @@ class PrintedAnswersTest {
                 .containsExactly("GET /v1/locks/ledger", "DELETE /v1/locks/ledger?reason=it%20hangs");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"locks break ledger", "sessions end web@7", "elections transfer reports b", "pause mail"})
+    void aBlankReasonIsRefusedBeforeAnyRequest(String command) {
+        for (var blank : List.of("", " \t")) {
+            var refused = instance.run((command.replace(' ', ',') + ",--reason," + blank).split(",", -1));
+
+            assertThat(refused.exitCode()).as(refused.said()).isEqualTo(2);
+            assertThat(refused.said()).contains("'--reason': it is blank. Say why");
+        }
+        assertThat(instance.requests()).isEmpty();
+    }
+
     @Test
     void aMistypedNameDoesNotLookLikeABrokenLock() {
         instance.answers("DELETE /v1/locks/", "{}")

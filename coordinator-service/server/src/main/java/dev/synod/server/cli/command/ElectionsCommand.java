@@ -93,7 +93,12 @@ public final class ElectionsCommand extends ListingCommand {
         @Parameters(index = "1", paramLabel = "CANDIDATE", description = "the new leader")
         private String candidate = "";
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                converter = NonBlankReason.class,
+                description = REASON)
         private String reason = "";
 
         @Override

@@ -94,6 +94,7 @@ public final class JobsCommand extends ListingCommand {
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
+                converter = NonBlankReason.class,
                 description = "why, at most 256 characters; applications log it, and synod jobs shows it")
         private String reason = "";
 

@@ -115,7 +115,12 @@ public final class LocksCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "LOCK", description = "the lock")
         private String lock = "";
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                converter = NonBlankReason.class,
+                description = REASON)
         private String reason = "";
 
         @Override

@@ -97,7 +97,12 @@ public final class SessionsCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "SESSION", description = "id of the session")
         private String session = "";
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                converter = NonBlankReason.class,
+                description = REASON)
         private String reason = "";
 
         @Override
