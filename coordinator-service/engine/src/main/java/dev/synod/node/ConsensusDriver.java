@@ -90,7 +90,7 @@ final class ConsensusDriver {
         delivery = new DecreeDelivery(listener, right, ports.clock(), counters.commands());
         now = ports.clock().nanos();
         patience = new Patience(settings, ports.random(), now);
-        copies = new PromiseCopies(patience.usual());
+        copies = new PromiseCopies(patience);
         speed = new DiskSpeed(patience.usual(), counters, now);
         writer = new JournalWriter(ports, speed, heartbeat, this::synced, wake);
         governing = Configuration.founding(settings.members());
@@ -279,6 +279,7 @@ final class ConsensusDriver {
 
     private void noticeRole() {
         var highest = paxos.highestBallot();
+        patience.noteBallots(highest, delivery.opened());
         if (highest.node().equals(self) && !highest.equals(started)) {
             started = highest;
             counters.ballots().add(1);

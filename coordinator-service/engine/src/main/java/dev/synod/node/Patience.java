@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect;
 
 /**
@@ -11,6 +12,10 @@ import dev.synod.paxos.Effect;
  *
  * <p>They also wait longer while disks are slow. A node reads no messages during a sync, so a heartbeat and its answer
  * can wait for several. Each new president would measure all times to live again, and no session would ever end.
+ *
+ * <p>And they wait twice as long after each ballot that fails, until one succeeds. Otherwise, none would ever succeed
+ * on a network that needs more than the usual time. Source: Castro and Liskov, Practical Byzantine Fault Tolerance
+ * (1999), section 4.5.2.
  */
 final class Patience {
 
@@ -24,12 +29,21 @@ final class Patience {
 
     private static final int MOST_TIMES_WITH_SLOW_DISKS = 8;
 
+    /** Two nodes often open a ballot at the same time. That says nothing about the network. */
+    private static final int USUAL_BALLOTS = 2;
+
+    private static final int MOST_DOUBLINGS = 4;
+
     private final RandomSource random;
     private final long usual;
     private final long largeBytes;
     private final SlowSyncs own = new SlowSyncs();
     private final SlowSyncs others = new SlowSyncs();
     private long largeUntil;
+    private Ballot last = Ballot.ZERO;
+
+    /** The ballots that this node has heard of since a presidency opened. */
+    private int ballots;
 
     Patience(NodeSettings settings, RandomSource random, long now) {
         this.random = random;
@@ -54,6 +68,16 @@ final class Patience {
         }
     }
 
+    /** Notes the highest ballot that this node knows, and the last one whose opening it has applied. */
+    void noteBallots(Ballot highest, Ballot opened) {
+        if (!highest.isAbove(opened)) {
+            ballots = 0;
+        } else if (highest.isAbove(last)) {
+            ballots = Math.min(ballots + 1, USUAL_BALLOTS + MOST_DOUBLINGS);
+        }
+        last = highest;
+    }
+
     /** Notes how many nanoseconds the syncs of this node take now. */
     void ownSyncsTake(long nanos, long now) {
         own.note(nanos, now);
@@ -76,7 +100,17 @@ final class Patience {
 
     /** How long the president may be silent now, in nanoseconds. */
     long current(long now) {
-        return Math.max(forDisk(now), largeUntil - now > 0 ? TIMES_WITH_LARGE_DECREES * usual : usual);
+        long times = Math.max(largeUntil - now > 0 ? TIMES_WITH_LARGE_DECREES : 1, timesAfterFailures());
+        return Math.max(forDisk(now), times * usual);
+    }
+
+    /** Nanoseconds until a large part of a promise is sent again. A slow link may be why ballots have failed. */
+    long forCopy() {
+        return timesAfterFailures() * usual;
+    }
+
+    private int timesAfterFailures() {
+        return 1 << Math.max(0, ballots - USUAL_BALLOTS);
     }
 
     /** Returns a random time soon after {@code earliest}, so that nodes do not try to preside together. */

@@ -17,13 +17,12 @@ final class PromiseCopies {
 
     private record Part(Ballot ballot, Slot first) {}
 
-    private final long pause;
+    private final Patience patience;
     private Part last = new Part(Ballot.ZERO, Slot.ZERO);
     private long sentAt;
 
-    /** @param pause nanoseconds until the same part is sent again */
-    PromiseCopies(long pause) {
-        this.pause = pause;
+    PromiseCopies(Patience patience) {
+        this.patience = patience;
     }
 
     /** Whether to send this message now. If so, it counts as sent. */
@@ -32,7 +31,7 @@ final class PromiseCopies {
             return true;
         }
         var part = new Part(promise.ballot(), promise.votes().getFirst().slot());
-        if (part.equals(last) && now - sentAt < pause) {
+        if (part.equals(last) && now - sentAt < patience.forCopy()) {
             return false;
         }
         last = part;

@@ -195,6 +195,9 @@ final class Proposer {
         if (role instanceof Preparing preparing && preparing.ballot().equals(promise.ballot())) {
             var more = preparing.with(from, promise);
             role = more;
+            if (!more.rest(from).equals(preparing.rest(from))) {
+                effects.add(new PresidentHeard(more.ballot())); // a part has come, so the patience time starts again
+            }
             more.rest(from)
                     .ifPresentOrElse(rest -> askFor(from, new Prepare(more.ballot(), rest)), this::presideIfReady);
         } else if (role instanceof Presiding presiding && presiding.ballot().equals(promise.ballot())) {

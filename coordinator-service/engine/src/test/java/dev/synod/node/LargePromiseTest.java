@@ -43,6 +43,28 @@ class LargePromiseTest {
         assertThatACommandIsDone();
     }
 
+    /** The promise needs longer than the patience, but each of its parts does not. */
+    @Test
+    void theFirstBallotSucceedsWhilePartsKeepComing() {
+        long round = table.all().getFirst().status().ballot().round();
+        table.all().forEach(node -> table.narrow(node.status().self(), 3_000_000));
+
+        table.advance(Duration.ofSeconds(5));
+
+        assertThatACommandIsDone();
+        assertThat(table.president().status().ballot().round()).isEqualTo(round + 1);
+    }
+
+    /** Each part needs longer than the patience, and its copies must wait longer too. */
+    @Test
+    void aLaterBallotSucceedsOnASlowerLink() {
+        table.all().forEach(node -> table.narrow(node.status().self(), 1_000_000));
+
+        table.advance(Duration.ofSeconds(90));
+
+        assertThatACommandIsDone();
+    }
+
     @Test
     void alsoIfPromisesAreLostAtFirst() {
         table.lose(message -> message instanceof Consensus(Promise any) && ++promises <= 2);
