@@ -52,6 +52,7 @@ final class ClusterMaintenance {
     private final Host host;
     private final long life;
     private final long heartbeat;
+    private final ClusterIdentity identity;
     private final ObserverFeed observers;
     private final ObserverSync sync;
     private final MembershipChanges membership;
@@ -75,6 +76,7 @@ final class ClusterMaintenance {
         life = loop.life();
         heartbeat = settings.heartbeat().toNanos();
         digests = new StateDigests(settings.self());
+        identity = new ClusterIdentity(ports.transport(), consensus);
         observers = new ObserverFeed(settings, ports, consensus);
         sync = new ObserverSync(settings, ports, consensus, observers, host::hears, loop.now());
         reports = new VoterReports(settings);
@@ -105,12 +107,14 @@ final class ClusterMaintenance {
             long now,
             Consumer<Runnable> later) {}
 
-    /** Returns the snapshot with which the journal begins; empty if there is none. */
-    Optional<SnapshotContents> restore() {
+    /** Restores the node from the snapshot with which the journal begins, if there is one, and from the journal. */
+    void restore() {
         var contents = snapshots.restore();
         contents.flatMap(SnapshotContents::difference).ifPresent(digests::restore);
         heedDifference();
-        return contents;
+        contents.ifPresent(host::install);
+        consensus.restore(contents.map(SnapshotContents::foundation), Configuration.founding(settings.members()));
+        identity.tell();
     }
 
     /** A node whose state is not that of the majority neither presides, nor gives its state to others. */
@@ -236,6 +240,7 @@ final class ClusterMaintenance {
             digests.replaced();
             heedDifference();
         });
+        identity.tell();
     }
 
     // ---- admin requests

@@ -3,6 +3,7 @@ package dev.synod.node;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.node.PeerMessage.Relayed;
 import dev.synod.paxos.Ballot;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -185,6 +186,11 @@ final class Detours implements Transport {
     @Override
     public void setLevel(int inForce) {
         direct.setLevel(inForce);
+    }
+
+    @Override
+    public void setDisks(Map<NodeId, DiskId> disks) {
+        direct.setDisks(disks);
     }
 
     @Override

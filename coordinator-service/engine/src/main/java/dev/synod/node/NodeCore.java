@@ -74,9 +74,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         clients = new ClientRequests(settings, timeouts, commands, reads, state, expirations, consensus::isAlone);
         var loop = new ClusterMaintenance.Loop(this, state, commands, life, now, later);
         maintenance = new ClusterMaintenance(settings, ports, consensus, loop);
-        var remembered = maintenance.restore();
-        remembered.ifPresent(this::install);
-        consensus.restore(remembered.map(SnapshotContents::foundation), Configuration.founding(settings.members()));
+        maintenance.restore();
     }
 
     // ---- a turn

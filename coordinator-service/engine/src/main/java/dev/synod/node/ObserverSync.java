@@ -4,7 +4,6 @@ import dev.synod.node.PeerMessage.Elsewhere;
 import dev.synod.node.PeerMessage.Follow;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.paxos.Ballot;
-import dev.synod.paxos.Effect.Founded;
 import dev.synod.paxos.Member;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -48,7 +47,6 @@ final class ObserverSync {
     private final Map<NodeId, String> addresses = new TreeMap<>();
     private SortedMap<NodeId, String> connected = new TreeMap<>();
     private SortedMap<NodeId, String> knownMembers = new TreeMap<>();
-    private Optional<Founded> knownRecord = Optional.empty();
     private Optional<NodeId> source = Optional.empty();
     /** The sources that were silent since one last answered. */
     private final Set<NodeId> silent = new TreeSet<>();
@@ -262,6 +260,9 @@ final class ObserverSync {
 
     /** Uses another id for an address. That is only a way to the cluster: it says nothing about who votes. */
     void onReplaced(NodeId expected, NodeId found, long now) {
+        if (consensus.configuration().removed().contains(found)) {
+            return; // a former member, or a first member of a cluster that was installed again
+        }
         replacements.replaceAll((first, latest) -> latest.equals(expected) ? found : latest);
         if (knownNodes().containsKey(expected)) {
             replacements.put(expected, found);
@@ -321,7 +322,6 @@ final class ObserverSync {
         var wanted = new TreeMap<NodeId, String>();
         var contacts = contacts();
         setMembers(contacts);
-        setFounding();
         ports.transport().setLevel(consensus.governing().level());
         if (consensus.isVoter() || consensus.votingRight().asksMembers()) {
             wanted.putAll(contacts);
@@ -336,15 +336,6 @@ final class ObserverSync {
         if (!wanted.equals(connected)) {
             connected = wanted;
             ports.transport().connectTo(wanted);
-        }
-    }
-
-    /** Tells the transport which founding record this cluster has, once this node knows it. */
-    private void setFounding() {
-        var record = consensus.votingRight().record();
-        if (!record.equals(knownRecord)) {
-            knownRecord = record;
-            record.ifPresent(founded -> ports.transport().setFounding(founded.fingerprint()));
         }
     }
 

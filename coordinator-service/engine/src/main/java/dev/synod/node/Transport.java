@@ -1,6 +1,8 @@
 package dev.synod.node;
 
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -43,6 +45,14 @@ public interface Transport {
      */
     default void setFounding(long fingerprint) {
         // Only implementations that check the identity of peers need it.
+    }
+
+    /**
+     * Sets the disks of the voters, as far as this node knows them. In one cluster, an id belongs to one disk for ever.
+     * So nodes that know a voter by different disks refuse each other, also if they have no founding record.
+     */
+    default void setDisks(Map<NodeId, DiskId> disks) {
+        // Only implementations that check the identity of peers need them.
     }
 
     /** Sets the feature level in force. A node whose release lacks it is refused. */

@@ -47,6 +47,11 @@ public final class VoterSet {
         return nodes;
     }
 
+    /** The disks of the voters that have started. */
+    public Map<NodeId, DiskId> disks() {
+        return disks;
+    }
+
     /** The number of voters in a quorum. */
     int quorum() {
         return quorum;

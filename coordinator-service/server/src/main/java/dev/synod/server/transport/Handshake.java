@@ -1,8 +1,11 @@
 package dev.synod.server.transport;
 
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Checks, before the first message, that two nodes belong to the same cluster and speak the same protocol. */
 final class Handshake {
@@ -31,6 +34,7 @@ final class Handshake {
 
     private final TransportSettings settings;
     private volatile long founding;
+    private volatile Map<Integer, Long> disks = Map.of();
     private volatile int level;
 
     Handshake(TransportSettings settings) {
@@ -41,6 +45,13 @@ final class Handshake {
     /** Sets the fingerprint of this cluster's founding record. */
     void setFounding(long fingerprint) {
         founding = fingerprint;
+    }
+
+    /** Sets the disks of this cluster's voters. */
+    void setDisks(Map<NodeId, DiskId> known) {
+        var numbers = new TreeMap<Integer, Long>();
+        known.forEach((node, disk) -> numbers.put(node.number(), disk.number()));
+        disks = numbers;
     }
 
     /** Sets the feature level in force. Nodes that do not support it are refused. */
@@ -62,6 +73,7 @@ final class Handshake {
                         .setTo(peer.number())
                         .setRole(role())
                         .setFounding(founding)
+                        .putAllDisks(disks)
                         .setRelease(Wire.Release.newBuilder()
                                 .setName(settings.release().name())
                                 .setLevel(settings.release().level()))
@@ -110,12 +122,22 @@ final class Handshake {
         if (greeting.getFrom() < 1) {
             return refused(Reason.NO_NODE, sender + " has an invalid id. A node id is 1 to " + Integer.MAX_VALUE);
         }
-        if (greeting.getFounding() != founding && greeting.getFounding() != 0 && founding != 0) {
-            return refused(Reason.OTHER_FOUNDING, sender + " belongs to another cluster of the same name, which was"
-                    + " founded apart from that of node " + settings.self() + ". Give each cluster its own"
-                    + " synod.cluster.id, or start one of the nodes with an empty data directory");
+        return otherFounding(greeting).or(() -> oldRelease(greeting, sender));
+    }
+
+    /** Refuses the sender if it belongs to another cluster than this node, as far as both know their clusters. */
+    Optional<Refusal> otherFounding(Wire.Greeting greeting) {
+        boolean hasOtherRecord = greeting.getFounding() != founding && greeting.getFounding() != 0 && founding != 0;
+        boolean knowsOtherDisk = disks.entrySet().stream()
+                .anyMatch(voter -> greeting.getDisksOrDefault(voter.getKey(), voter.getValue()) != voter.getValue());
+        if (!hasOtherRecord && !knowsOtherDisk) {
+            return Optional.empty();
         }
-        return oldRelease(greeting, sender);
+        String remedy = greeting.getRole() == Wire.Role.OBSERVER
+                ? "If the voters were installed again or restored, restart the observer"
+                : "Give each cluster its own synod.cluster.id, or start one of the nodes with an empty data directory";
+        return refused(Reason.OTHER_FOUNDING, "node " + greeting.getFrom() + " belongs to another cluster of the same"
+                + " name, which was founded apart from that of node " + settings.self() + ". " + remedy);
     }
 
     /** Whether the greeting is to another id of this node's series, which the settings do not place elsewhere. */

@@ -22,6 +22,7 @@ final class IncomingStream extends FrameStream {
     private Optional<NodeId> from = Optional.empty();
     private volatile Optional<MessageSender> sender = Optional.empty();
     private volatile NodeRelease release = NodeRelease.THIS;
+    private Wire.Greeting greeting = Wire.Greeting.getDefaultInstance();
     private boolean claimsMember;
     private boolean isMember;
     private boolean hasPreface;
@@ -77,6 +78,7 @@ final class IncomingStream extends FrameStream {
     /** Accepts the stream. {@link #welcome} then tells the peer. */
     void accept(NodeId peer, Wire.Greeting greeting) {
         from = Optional.of(peer);
+        this.greeting = greeting;
         claimsMember = greeting.getRole() != Wire.Role.OBSERVER;
         release = new NodeRelease(
                 Handshake.printable(greeting.getRelease().getName()), greeting.getRelease().getLevel());
@@ -123,6 +125,11 @@ final class IncomingStream extends FrameStream {
     @Override
     void writable() {
         sender.ifPresent(MessageSender::deliverSoon);
+    }
+
+    /** The greeting with which the stream was accepted. */
+    Wire.Greeting greeting() {
+        return greeting;
     }
 
     /** The release of the node that opened the stream. */

@@ -18,6 +18,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,6 +137,13 @@ final class PeerServer {
                 watch(stream, greeting, refusal.isPresent() || !stream.mayBeMember());
             }
         });
+    }
+
+    /** Checks the accepted streams again. Some may have come before this node knew its own cluster. */
+    void refuseOtherClusters() {
+        for (var stream : Stream.concat(displaced.keySet().stream(), streams.values().stream()).toList()) {
+            transport.handshake().otherFounding(stream.greeting()).ifPresent(refusal -> refuse(stream, refusal));
+        }
     }
 
     private Refusal crowded() {

@@ -3,6 +3,7 @@ package dev.synod.server.transport;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.tls.Certificates;
@@ -160,6 +161,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
         nodes.forEach((node, text) -> address(node, text).ifPresent(address -> addresses.put(node, address)));
         addresses.remove(settings.self());
         connections.call(addresses);
+    }
+
+    @Override
+    public void setDisks(Map<NodeId, DiskId> disks) {
+        transport.handshake().setDisks(disks);
+        transport.soon(peerServer::refuseOtherClusters);
     }
 
     @Override

@@ -1,0 +1,36 @@
+package dev.synod.node;
+
+import dev.synod.paxos.Configuration;
+import dev.synod.paxos.Effect.Founded;
+import java.util.Optional;
+
+/**
+ * Tells the transport what sets this cluster apart from another of the same name, such as one that was installed again
+ * or restored. A node that applied the decrees of one cluster to the state of another would grant locks twice.
+ */
+final class ClusterIdentity {
+
+    private final Transport transport;
+    private final ConsensusDriver consensus;
+    private Optional<Founded> record = Optional.empty();
+    private Optional<Configuration> configuration = Optional.empty();
+
+    ClusterIdentity(Transport transport, ConsensusDriver consensus) {
+        this.transport = transport;
+        this.consensus = consensus;
+    }
+
+    /** Tells what has changed. Call this before the transport starts, and after each turn. */
+    void tell() {
+        var founded = consensus.votingRight().record();
+        if (!founded.equals(record)) {
+            record = founded;
+            founded.ifPresent(known -> transport.setFounding(known.fingerprint()));
+        }
+        var latest = Optional.of(consensus.configuration());
+        if (!latest.equals(configuration)) {
+            configuration = latest;
+            transport.setDisks(latest.get().voters().disks());
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.synod.server.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** All voters start again with empty disks and the same settings, while an application's sidecar goes on running. */
+@Timeout(300)
+@Tag("long")
+class InstalledAgainIT {
+
+    private static final String TAKE = "{\"ttl\":\"10m\"}";
+
+    /** It once applied the new cluster's decrees to the old state, and granted a lock that was held. */
+    @Test
+    void theSidecarAnswersNothingUntilItIsRestarted() {
+        try (var cluster = new ClusterOfProcesses("installed-again", 3)) {
+            var voters = cluster.start().nodes().stream().toList();
+            var sidecar = cluster.add(9, "--synod.node.role=observer", "--synod.cluster.members=" + cluster.members());
+            sidecar.start().awaitReady(ClusterOfProcesses.START);
+            assertThat(sidecar.put("/v1/locks/old/holds/a1", TAKE).status()).isEqualTo(200);
+
+            voters.forEach(InstanceProcess::kill);
+            for (int id = 1; id <= 3; id++) {
+                ClusterOfProcesses.emptied(cluster.dataOf(id));
+                cluster.node(id).start();
+            }
+            voters.forEach(voter -> voter.awaitReady(ClusterOfProcesses.START));
+            assertThat(cluster.node(1).put("/v1/locks/ledger/holds/first", TAKE).status()).isEqualTo(200);
+
+            Await.until("the sidecar names the remedy", ClusterOfProcesses.START, () ->
+                    sidecar.get("/v1/problems").json().toString().contains("restart the observer"));
+            assertThat(sidecar.get("/actuator/health/readiness").status()).isEqualTo(503);
+            assertThat(sidecar.put("/v1/locks/ledger/holds/second", TAKE).status()).isEqualTo(503);
+
+            sidecar.kill();
+            sidecar.start().awaitReady(ClusterOfProcesses.START);
+            assertThat(sidecar.put("/v1/locks/ledger/holds/second", TAKE).status()).isEqualTo(409);
+        }
+    }
+}
