@@ -80,7 +80,7 @@ final class Patience {
 
     /** Notes how many nanoseconds the syncs of this node take now. */
     void ownSyncsTake(long nanos, long now) {
-        own.note(nanos, now);
+        own.note(nanos, now + nanos); // the turn began before the sync, which may outlast what is remembered
     }
 
     /** The same for another voter. */

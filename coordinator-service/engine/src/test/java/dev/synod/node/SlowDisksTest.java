@@ -7,6 +7,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,23 @@ class SlowDisksTest {
     @ValueSource(ints = {1, 300, 390, 410, 450})
     void doNotKeepADeadSessionAtASingleNode(int sync) {
         assertThat(end(new Table(1), sync)).isLessThan(TTL.plus(BOUND));
+    }
+
+    /** Each turn once counted as 0.4 s, because the node had forgotten the slow sync when it ended. */
+    @Test
+    void norIfASyncTakesManySeconds() {
+        var table = new Table(1);
+        var session = table.openSession(TTL);
+        table.slowDown(new NodeId(1), Duration.ofSeconds(6));
+
+        for (int seconds = 0; seconds < 45; seconds++) {
+            write(table, 0);
+            table.advance(Duration.ofSeconds(1));
+        }
+
+        var read = table.wait(table.node(1).readLocally(state -> state.session(session)));
+        assertThat(read).isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
+                .isEqualTo(Optional.empty()));
     }
 
     /** A disk that is slower than the others costs its node the presidency once, and the cluster settles. */
