@@ -75,7 +75,7 @@ class SaboteurTest {
             case EXCLUDES_SLOW_SYNCS -> 53;
             case SPEAKS_FOR_A_LOST_DISK -> 77;
             case SENDS_ALL_AT_ONCE -> 78;
-            case FORGETS_AGES -> 150;
+            case FORGETS_AGES -> 26;
             case READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 320;
             default -> 1;
         };

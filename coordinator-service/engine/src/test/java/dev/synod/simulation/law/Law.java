@@ -7,6 +7,7 @@ import java.util.function.Supplier;
  * enums {@code Invariant} of the pure rooms; the others are promises of the service as a whole.
  */
 public enum Law {
+    ONE_DISK("nodes that run know a voter by the same disk, so that the transport lets them talk"),
     FOUNDED_ONCE("the cluster is founded once: no two founding records are adopted by majorities"),
     P1A("an acceptor takes part in no ballot below its promise"),
     P2C("a proposal carries the decree of the highest-ballot vote of a quorum, or is free where there is none"),

@@ -10,6 +10,7 @@ import dev.synod.node.RandomSource;
 import dev.synod.node.Transport;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.DiskId;
+import dev.synod.paxos.Effect.Founded;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.Message.Accept;
 import dev.synod.paxos.Message.Accepted;
@@ -18,6 +19,7 @@ import dev.synod.paxos.Message.Confirmed;
 import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.Message.Promise;
 import dev.synod.paxos.Message.Remembered;
+import dev.synod.paxos.Message.TellFounded;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import dev.synod.simulation.world.Chance;
@@ -126,6 +128,18 @@ final class MessageLies {
                         honest.limits());
             }
         };
+    }
+
+    /** Node 2 is told a founding record in which node 3 has another disk. */
+    static Wiring tellsAnotherDisk(long seed) {
+        return saying((to, message) -> {
+            if (!(message instanceof Consensus(TellFounded told)) || to.number() != 2) {
+                return message;
+            }
+            var other = told.founded().map(honest -> new Founded(
+                    honest.first(), honest.initial().withDisk(new NodeId(3), new DiskId(seed)), honest.attempt()));
+            return new Consensus(new TellFounded(other, told.disk()));
+        });
     }
 
     /** A president asks one peer to accept the decrees of a message in another order than it asks the rest. */

@@ -15,6 +15,7 @@ public enum Saboteur {
     REOPENS_ITS_BALLOT(JournalLies::reopensItsBallot, Law.B1),
     FORGETS_VOTES(JournalLies::forgetsVotes, Law.P2C),
     QUORUMS_DO_NOT_MEET(MessageLies::quorumsThatDoNotMeet, Law.FOUNDED_ONCE),
+    TELLS_ANOTHER_DISK(MessageLies::tellsAnotherDisk, Law.ONE_DISK),
     CHOOSES_ALONE(MessageLies::choosesAlone, Law.B2),
     TWO_FACED(MessageLies::twoFaced, Law.ONE_DECREE),
     APPLIES_OUT_OF_ORDER(JournalLies::appliesOutOfOrder, Law.AGREEMENT, Law.PREFIX),

@@ -2,7 +2,9 @@ package dev.synod.simulation.sabotage;
 
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** Passes everything on to an honest transport; a liar changes what it likes. */
@@ -17,6 +19,11 @@ class TransportAround implements Transport {
     @Override
     public void send(NodeId to, PeerMessage message) {
         honest.send(to, message);
+    }
+
+    @Override
+    public void setDisks(Map<NodeId, DiskId> disks) {
+        honest.setDisks(disks);
     }
 
     @Override
