@@ -441,6 +441,7 @@ final class ClusterMaintenance {
                 consensus.isDiskFull() || snapshots.lacksRoom() || snapshots.isLedgerStuck(),
                 consensus.speed().isSlow(),
                 digests.differ(consensus.configuration().voters()),
+                false, // not stalled: the loop runs this
                 longestTurn,
                 memory.now());
     }

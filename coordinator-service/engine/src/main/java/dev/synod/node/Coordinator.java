@@ -16,8 +16,8 @@ import java.util.function.Function;
 
 /**
  * The API of a node for the REST server and the embedded client. Any thread may call it. Every future completes when
- * its time limit is over at the latest. It completes exceptionally only if the caller's query threw an exception, or as
- * {@link #snapshot} says.
+ * its time limit is over at the latest, unless the loop stalls after it has begun the request. It completes
+ * exceptionally only if the caller's query threw an exception, or as {@link #snapshot} says.
  */
 public interface Coordinator {
 
@@ -64,7 +64,7 @@ public interface Coordinator {
 
     /**
      * Makes a snapshot of this node's own state. Contacts no other node. Completes exceptionally if the node is
-     * overloaded or has ended.
+     * overloaded, is stalled or has ended.
      */
     CompletableFuture<Snapshot> snapshot();
 

@@ -19,6 +19,10 @@ final class Mailbox {
      */
     private record Input(Runnable work, Runnable refused) {}
 
+    /** Refuses an input for whose answer a client waits. */
+    @FunctionalInterface
+    interface RequestRefusal extends Runnable {}
+
     private final int bound;
     private final ConcurrentLinkedQueue<Input> inputs = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -85,6 +89,16 @@ final class Mailbox {
     private void refuseAll() {
         for (var input = inputs.poll(); input != null; input = inputs.poll()) {
             input.refused().run();
+        }
+    }
+
+    /** Removes and refuses the requests of clients. Either this method or the loop gets a request, never both. */
+    void refuseRequests() {
+        for (var input : inputs) {
+            if (input.refused() instanceof RequestRefusal && inputs.remove(input)) {
+                waiting.decrementAndGet();
+                input.refused().run();
+            }
         }
     }
 

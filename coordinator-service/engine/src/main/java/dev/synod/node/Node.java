@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +44,9 @@ public final class Node implements Coordinator, Transport.Inbox {
 
     /** If a sync took longer lately, only the loop's own thread may wait for the next. */
     private static final long QUICK = Duration.ofMillis(100).toNanos();
+
+    private static final String STALLED = "its loop has been blocked for seconds, probably by a disk that hangs."
+            + " Check the storage of its journal, and restart the node if that does not help";
 
     private final NodeClock clock;
     private final Mailbox mailbox;
@@ -75,7 +79,8 @@ public final class Node implements Coordinator, Transport.Inbox {
     private volatile boolean isQuick;
 
     private long statusFrom;
-    private volatile NodeStatus status;
+    private final AtomicReference<NodeStatus> status;
+    private final StallDetector stalls = new StallDetector();
 
     /** Restores the node from its journal. It starts as a follower. */
     public Node(NodeSettings settings, NodePorts ports) {
@@ -84,7 +89,7 @@ public final class Node implements Coordinator, Transport.Inbox {
         limits = settings.limits().messages();
         isJournalRemote = ports.journal().isRemote();
         core = new NodeCore(settings, ports, mailbox::putAlways);
-        status = core.status(0);
+        status = new AtomicReference<>(core.status(0));
     }
 
     /**
@@ -102,7 +107,7 @@ public final class Node implements Coordinator, Transport.Inbox {
             isQuick = core.counters().longestSync().number() <= QUICK
                     && core.clients().commandBytes() <= FEW_BYTES;
             isStatusOld = true;
-            if (ended - statusFrom >= STATUS_EVERY) {
+            if (ended - statusFrom >= STATUS_EVERY || isStalled()) {
                 updateStatus(); // for those who ask while a later turn takes long
             }
             isWhole = true;
@@ -112,9 +117,32 @@ public final class Node implements Coordinator, Transport.Inbox {
     }
 
     private void updateStatus() {
-        status = core.status(mailbox.size());
+        status.set(core.status(mailbox.size()));
         statusFrom = clock.nanos();
         isStatusOld = false;
+    }
+
+    /**
+     * Checks whether a turn is stalled, for example by a disk that hangs. From then until that turn ends, the node is
+     * not ready, and refuses all requests that the loop has not begun. One thread besides the loop should call this a
+     * few times a second.
+     */
+    public void checkForStall() {
+        var last = status.get();
+        long progress = last.lastTurnNanos() + counters().syncs().sum();
+        if (!working.isLocked()) {
+            stalls.reset(clock.nanos());
+        } else if (stalls.isStalled(clock.nanos(), progress, counters().longestSync().number())) {
+            status.compareAndSet(last, last.asStalled()); // fails if the turn has just ended
+        }
+        if (isStalled()) {
+            mailbox.refuseRequests();
+        }
+    }
+
+    /** Whether a turn is stalled: see {@link #checkForStall}. Unlike {@link #status}, it never waits. */
+    public boolean isStalled() {
+        return status.get().storage().stalled();
     }
 
     /** When the next turn is due if no input comes, as {@link NodeClock#nanos}. */
@@ -209,13 +237,19 @@ public final class Node implements Coordinator, Transport.Inbox {
 
     private <T> CompletableFuture<Answer<T>> ask(
             CompletableFuture<Answer<T>> answer, Consumer<CompletableFuture<Answer<T>>> input) {
-        put(() -> input.accept(answer), () -> answer.complete(new Answer.Overloaded<>()));
+        Mailbox.RequestRefusal refusal =
+                () -> answer.complete(isStalled() ? new Answer.NotServing<>(STALLED) : new Answer.Overloaded<>());
+        if (isStalled()) {
+            refusal.run();
+        } else {
+            put(() -> input.accept(answer), refusal);
+        }
         return answer;
     }
 
     @Override
     public NodeStatus status() {
-        if (awaitEndOfTurn()) {
+        if (!isStalled() && awaitEndOfTurn()) {
             try {
                 if (isWhole && isStatusOld) {
                     updateStatus();
@@ -224,7 +258,7 @@ public final class Node implements Coordinator, Transport.Inbox {
                 working.unlock();
             }
         }
-        return status;
+        return status.get();
     }
 
     /** Takes the lock, unless that takes long. */
@@ -245,7 +279,8 @@ public final class Node implements Coordinator, Transport.Inbox {
     @Override
     public CompletableFuture<Boolean> handOver(Optional<NodeId> to, Duration within) {
         var done = new CompletableFuture<Boolean>();
-        mailbox.put(() -> core.handOver(to, within, done), () -> done.complete(false));
+        Mailbox.RequestRefusal refusal = () -> done.complete(false);
+        mailbox.put(() -> core.handOver(to, within, done), refusal);
         return done;
     }
 
@@ -257,18 +292,18 @@ public final class Node implements Coordinator, Transport.Inbox {
     @Override
     public CompletableFuture<AdminDecision> found(Set<NodeId> without) {
         var decided = new CompletableFuture<AdminDecision>();
-        mailbox.put(
-                () -> decided.complete(core.found(without)),
-                () -> decided.complete(new AdminDecision.Declined("the node is overloaded or ended")));
+        Mailbox.RequestRefusal refusal =
+                () -> decided.complete(new AdminDecision.Declined("the node is overloaded, stalled or ended"));
+        mailbox.put(() -> decided.complete(core.found(without)), refusal);
         return decided;
     }
 
     @Override
     public CompletableFuture<Snapshot> snapshot() {
         var made = new CompletableFuture<Snapshot>();
-        mailbox.put(
-                () -> core.makeSnapshot(made),
-                () -> made.completeExceptionally(new IllegalStateException("the node is overloaded or ended")));
+        Mailbox.RequestRefusal refusal =
+                () -> made.completeExceptionally(new IllegalStateException("the node is overloaded, stalled or ended"));
+        mailbox.put(() -> core.makeSnapshot(made), refusal);
         return made;
     }
 

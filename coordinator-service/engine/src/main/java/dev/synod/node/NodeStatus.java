@@ -50,6 +50,26 @@ public record NodeStatus(
                 && !connected.contains(peer);
     }
 
+    /** This status for a node whose loop is stalled. Such a node neither hears a president nor presides. */
+    NodeStatus asStalled() {
+        return new NodeStatus(
+                self,
+                role == Role.PRESIDING ? Role.FOLLOWING : role,
+                Optional.empty(),
+                ballot,
+                chosenThrough,
+                appliedThrough,
+                announced,
+                false,
+                membership,
+                storage.asStalled(),
+                peers,
+                readers,
+                mailbox,
+                pending,
+                lastTurnNanos);
+    }
+
     public enum Role {
         FOLLOWING,
         PROBING,
@@ -88,6 +108,8 @@ public record NodeStatus(
      * @param slow whether the disk is so slow that another node should preside
      * @param stateDiffers whether this node's state is not that of the majority; on a president also whether the voters
      *     differ, and no majority agrees
+     * @param stalled whether a turn of the loop has been blocked for seconds, usually by a disk that hangs. Most of the
+     *     status is then from the time before
      * @param longestTurn the longest turn of the loop in the last 10 to 20 seconds
      * @param memory the memory of the replicated state, and its limit
      */
@@ -98,8 +120,15 @@ public record NodeStatus(
             boolean diskFull,
             boolean slow,
             boolean stateDiffers,
+            boolean stalled,
             Duration longestTurn,
-            StateMeter.Memory memory) {}
+            StateMeter.Memory memory) {
+
+        private Storage asStalled() {
+            return new Storage(
+                    firstRetained, lastSnapshot, ledgerBytes, diskFull, slow, stateDiffers, true, longestTurn, memory);
+        }
+    }
 
     /**
      * Another member, as this node sees it.

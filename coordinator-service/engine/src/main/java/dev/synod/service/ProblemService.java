@@ -51,11 +51,15 @@ public final class ProblemService {
     public Result<ProblemList> problems(Viewer.ReadAccess access, RequestContext request) {
         var viewer = new Viewer(clock.instant(), access);
         var silent = node.silentSessions(request);
-        return node.show(
+        Result<ProblemList> listed = node.show(
                 Consistency.LOCAL,
                 state -> ApplicationFacts.of(state, silent),
                 (facts, position) -> new Result.Ok<>(list(ApplicationProblems.of(facts, viewer)), position),
                 request);
+        if (listed instanceof Result.Failed<ProblemList> failed && node.status().storage().stalled()) {
+            return new Result.Ok<>(list(List.of()), failed.position().orElseThrow()); // nobody can read the state now
+        }
+        return listed;
     }
 
     private ProblemList list(List<Item> ofApplications) {

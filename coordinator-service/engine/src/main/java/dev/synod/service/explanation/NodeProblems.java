@@ -63,6 +63,9 @@ public final class NodeProblems {
      * @param releases of this node and of those that it is connected to
      */
     public static List<Item> of(NodeStatus node, SortedMap<NodeId, NodeRelease> releases) {
+        if (node.storage().stalled()) {
+            return List.of(stalled(node.self())); // the rest of its status is old
+        }
         var problems = new NodeProblems(node);
         problems.lookAtPresidency(releases.keySet());
         problems.lookAtStorage();
@@ -70,6 +73,18 @@ public final class NodeProblems {
         problems.lookAtPeers(releases.keySet());
         problems.lookAtReleases(releases);
         return problems.found;
+    }
+
+    /** Describes a node whose loop is stalled. */
+    public static Item stalled(NodeId node) {
+        return new Item(
+                "node-stalled",
+                Severity.error,
+                "The loop of node " + node + " has been blocked for seconds, probably by a disk that hangs. The node"
+                        + " does not vote, and refuses requests.",
+                Optional.of("Check the volume or the database of its journal. When that answers again, the node goes"
+                        + " on by itself. If it does not, take a thread dump and restart the node."),
+                about(node));
     }
 
     private void lookAtPresidency(Set<NodeId> connected) {

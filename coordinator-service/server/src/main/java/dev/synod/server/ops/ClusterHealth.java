@@ -1,6 +1,7 @@
 package dev.synod.server.ops;
 
 import dev.synod.node.NodeStatus;
+import dev.synod.service.explanation.NodeProblems;
 import java.util.function.Supplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -21,6 +22,9 @@ public final class ClusterHealth implements HealthIndicator {
         status.president().ifPresent(president -> health.withDetail("president", president.number()));
         status.membership().source().ifPresent(source -> health.withDetail("source", source.number()));
         status.membership().obstacle().ifPresent(why -> health.withDetail("obstacle", why));
+        if (status.storage().stalled()) {
+            health.withDetail("obstacle", NodeProblems.stalled(status.self()).text());
+        }
         return health.withDetail("ballot", status.ballot().toString())
                 .withDetail("chosenThrough", status.chosenThrough().number())
                 .withDetail("appliedThrough", status.appliedThrough().number())

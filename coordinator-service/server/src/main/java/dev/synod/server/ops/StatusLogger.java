@@ -25,6 +25,7 @@ public final class StatusLogger {
     private Optional<Belonging> belonging = Optional.empty();
     private boolean withoutRoom;
     private boolean slow;
+    private boolean stalled;
     private boolean different;
     private boolean nearlyFull;
     private boolean littleRoomForEvents;
@@ -37,6 +38,7 @@ public final class StatusLogger {
     /** Logs what has changed since the last call. */
     public void look() {
         var status = node.get();
+        lookAtLoop(status);
         var now = Seen.in(status);
         if (!now.equals(seen)) {
             tell(status, now);
@@ -46,6 +48,18 @@ public final class StatusLogger {
         lookAtKeeping(status);
         lookAtMemory(status);
         lookAtRoomForEvents(status);
+    }
+
+    private void lookAtLoop(NodeStatus status) {
+        if (status.storage().stalled() != stalled) {
+            stalled = status.storage().stalled();
+            if (stalled) {
+                var problem = NodeProblems.stalled(status.self());
+                LOG.error("node={} stalled. {} {}", status.self(), problem.text(), problem.remedy().orElse(""));
+            } else {
+                tell(status, "no longer stalled");
+            }
+        }
     }
 
     private void lookAtMembers(NodeStatus status) {

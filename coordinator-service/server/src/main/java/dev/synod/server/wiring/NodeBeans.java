@@ -80,8 +80,8 @@ class NodeBeans {
     }
 
     @Bean
-    TransportEventLoop eventLoop(PeerTransport peers) {
-        return new TransportEventLoop(peers.eventLoop().orElseGet(NettyEventLoop::new));
+    TransportEventLoop eventLoop(PeerTransport peers, Node node) {
+        return new TransportEventLoop(peers.eventLoop().orElseGet(NettyEventLoop::new), node::isStalled);
     }
 
     @Bean
@@ -216,6 +216,7 @@ class NodeBeans {
         var members = memberProblems(node, opened);
         var removal = new RemovedNodeCheck(opened.plan(), node::status, shutdown);
         return new StatusReporter(node::status, meters, () -> {
+            node.checkForStall();
             window.look();
             removal.look();
             members.look();

@@ -5,13 +5,24 @@ import dev.synod.server.transport.NettyEventLoop;
 import java.nio.channels.SelectableChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** Lends the transport's thread to the REST API. The two do not know each other. */
-public record TransportEventLoop(NettyEventLoop loop) implements EventLoop, AutoCloseable {
+/**
+ * Lends the transport's thread to the REST API. The two do not know each other.
+ *
+ * @param isNodeStalled whether a turn of the node is stalled; it may be one that this thread runs
+ */
+public record TransportEventLoop(NettyEventLoop loop, BooleanSupplier isNodeStalled)
+        implements EventLoop, AutoCloseable {
 
     @Override
     public boolean soon(Runnable work) {
         return loop.soon(work);
+    }
+
+    @Override
+    public boolean mayBeBlocked() {
+        return isNodeStalled.getAsBoolean();
     }
 
     @Override

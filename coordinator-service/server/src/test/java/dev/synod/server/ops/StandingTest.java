@@ -164,6 +164,19 @@ class StandingTest {
         }
 
         @Test
+        void tellsOnceThatTheLoopIsStalledAndThatItGoesOn(CapturedOutput output) {
+            var stalled = new NodeStatus.Storage(
+                    new Slot(1), Slot.ZERO, 0, false, false, false, true, Duration.ZERO, ALONE.storage().memory());
+            now = with(ALONE, ALONE.membership(), stalled, ALONE.peers());
+            log.look();
+            log.look();
+            now = FOLLOWING;
+            log.look();
+
+            assertThat(output.toString()).containsOnlyOnce("a disk that hangs").containsOnlyOnce("no longer stalled");
+        }
+
+        @Test
         void isQuietWhileNothingChangesButTheLedger(CapturedOutput output) {
             log.look();
 
@@ -277,7 +290,7 @@ class StandingTest {
 
     private static NodeStatus keeping(NodeStatus status, boolean withoutRoom, boolean slow) {
         var keeping = new NodeStatus.Storage(
-                new Slot(1), Slot.ZERO, 0, withoutRoom, slow, false, Duration.ZERO, status.storage().memory());
+                new Slot(1), Slot.ZERO, 0, withoutRoom, slow, false, false, Duration.ZERO, status.storage().memory());
         return with(status, status.membership(), keeping, status.peers());
     }
 
@@ -287,7 +300,8 @@ class StandingTest {
     }
 
     private static NodeStatus filled(StateMeter.Memory memory) {
-        var keeping = new NodeStatus.Storage(new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO, memory);
+        var keeping = new NodeStatus.Storage(
+                new Slot(1), Slot.ZERO, 0, false, false, false, false, Duration.ZERO, memory);
         return with(FOLLOWING, FOLLOWING.membership(), keeping, FOLLOWING.peers());
     }
 
@@ -339,7 +353,7 @@ class StandingTest {
                 ready,
                 new NodeStatus.Membership(FOUNDERS, FOUNDERS, true, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
-                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
+                        new Slot(1), Slot.ZERO, 0, false, false, false, false, Duration.ZERO,
                         new StateMeter.Memory(10, 100, 3)),
                 peers,
                 0,

@@ -183,7 +183,7 @@ class ClusterTest {
                 true,
                 new NodeStatus.Membership(FOUNDERS, FOUNDERS, votes, true, Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
-                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
+                        new Slot(1), Slot.ZERO, 0, false, false, false, false, Duration.ZERO,
                         new StateMeter.Memory(1, 2, 0)),
                 List.of(peers),
                 0,

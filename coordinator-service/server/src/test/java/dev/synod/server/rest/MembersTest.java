@@ -166,7 +166,7 @@ class MembersTest {
                 new NodeStatus.Membership(
                         latest, governing, true, latest.equals(governing), Optional.empty(), Optional.empty(), false),
                 new NodeStatus.Storage(
-                        new Slot(1), Slot.ZERO, 0, false, false, false, Duration.ZERO,
+                        new Slot(1), Slot.ZERO, 0, false, false, false, false, Duration.ZERO,
                         new StateMeter.Memory(1, 2, 0)),
                 List.of(),
                 0,

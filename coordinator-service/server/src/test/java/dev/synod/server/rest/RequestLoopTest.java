@@ -80,6 +80,17 @@ class RequestLoopTest {
     }
 
     @Test
+    void borrowsNoConnectionWhileItsThreadIsBlocked() {
+        loop.block();
+        var other = new Client();
+        other.connect();
+
+        for (int request = 0; request < 3; request++) {
+            assertThat(other.ask(request("GET", lock, ""))).contains(" 200 ");
+        }
+    }
+
+    @Test
     void doesNotWaitForAPosition() {
         client.send("GET " + lock + " HTTP/1.1\r\nHost: localhost\r\nSynod-After: 1\r\n\r\n");
 

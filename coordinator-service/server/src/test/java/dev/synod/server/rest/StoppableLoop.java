@@ -17,10 +17,11 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
 
     private record Timer(long due, Runnable work) {}
 
-    private final TransportEventLoop real = new TransportEventLoop(new NettyEventLoop());
+    private final TransportEventLoop real = new TransportEventLoop(new NettyEventLoop(), () -> false);
     private final List<Timer> held = new ArrayList<>();
     private final AtomicInteger registered = new AtomicInteger();
     private volatile AtomicInteger pausesOfNewest = new AtomicInteger();
+    private volatile CompletableFuture<Boolean> unblocked = CompletableFuture.completedFuture(true);
     private boolean isStopped;
 
     /** The time while it is stopped; otherwise its distance from the system's. */
@@ -39,7 +40,19 @@ final class StoppableLoop implements EventLoop, AutoCloseable {
         due.forEach(timer -> real.soon(timer.work()));
     }
 
+    /** Blocks the loop's thread until {@link #resume}, as a disk that hangs does. */
+    void block() {
+        unblocked = new CompletableFuture<>();
+        real.soon(unblocked::join);
+    }
+
+    @Override
+    public boolean mayBeBlocked() {
+        return !unblocked.isDone();
+    }
+
     synchronized void resume() {
+        unblocked.complete(true);
         if (isStopped) {
             held.forEach(timer -> real.after(Duration.ofNanos(timer.due() - time), timer.work()));
             held.clear();

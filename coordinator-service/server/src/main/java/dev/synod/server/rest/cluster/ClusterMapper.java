@@ -97,7 +97,9 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
 
     private Cluster.Member self() {
         boolean presides = standing.president().filter(standing.self()::equals).isPresent();
-        boolean isFit = standing.membership().obstacle().isEmpty() && !standing.storage().diskFull();
+        boolean isFit = standing.membership().obstacle().isEmpty()
+                && !standing.storage().diskFull()
+                && !standing.storage().stalled();
         boolean follows = isFit && (standing.ready() || standing.president().isEmpty());
         return new Cluster.Member(
                 standing.self().number(),

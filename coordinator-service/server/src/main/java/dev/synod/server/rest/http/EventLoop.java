@@ -11,6 +11,9 @@ public interface EventLoop {
     /** Runs the work soon; false if the loop has ended. Any thread may call this. */
     boolean soon(Runnable work);
 
+    /** Whether the thread may be waiting for a disk that hangs. Any thread may call this. */
+    boolean mayBeBlocked();
+
     /** Runs the work after a delay, and not before the loop has looked at all sockets again. */
     void after(Duration delay, Runnable work);
 

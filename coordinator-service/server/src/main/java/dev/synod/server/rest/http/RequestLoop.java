@@ -105,7 +105,7 @@ final class RequestLoop {
     }
 
     private boolean hasRoomFor(NioSocketWrapper socket) {
-        return !isClosed && (connections.size() < most || connections.containsKey(socket));
+        return !isClosed && !loop.mayBeBlocked() && (connections.size() < most || connections.containsKey(socket));
     }
 
     /** Empty if the connection went back to Tomcat. */

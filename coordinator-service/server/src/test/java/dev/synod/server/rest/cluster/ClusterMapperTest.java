@@ -122,7 +122,8 @@ class ClusterMapperTest {
                 true,
                 new NodeStatus.Membership(
                         FOUNDERS, FOUNDERS, obstacle.isEmpty(), true, Optional.empty(), obstacle, false),
-                new NodeStatus.Storage(new Slot(1), Slot.ZERO, 0, isDiskFull, false, false, Duration.ZERO, memory),
+                new NodeStatus.Storage(
+                        new Slot(1), Slot.ZERO, 0, isDiskFull, false, false, false, Duration.ZERO, memory),
                 peers,
                 0,
                 3,
