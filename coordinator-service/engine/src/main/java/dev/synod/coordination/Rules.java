@@ -18,7 +18,10 @@ public enum Rules {
      * If memory is short, the state forgets what it keeps of locks, elections, jobs and topics that are gone. It also
      * stores less for the commands that it cannot refuse.
      */
-    SAVES_MEMORY;
+    SAVES_MEMORY,
+
+    /** The state counts all that clients can make large: see {@link Counting#COMPLETE}. */
+    COUNTS_ALL;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

@@ -1,6 +1,7 @@
 package dev.synod.coordination;
 
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.VectorClock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.function.LongSupplier;
  * Measures the replicated state: how much memory its entries take together, and how much work the current decree does.
  *
  * <p>The memory is an estimate from the entries' contents, so that it is the same on every node. It is between the real
- * size on the heap and one and a half times that.
+ * size on the heap and one and a half times that. It can be more if texts take more in a snapshot, or if events share
+ * them.
  */
 public final class StateMeter {
 
@@ -22,12 +24,16 @@ public final class StateMeter {
 
     /**
      * The largest limit, in bytes. A written state takes at most one and a half times the memory that this class
-     * counts, so it stays below 2 GiB. Arrays, and the lengths in snapshots, cannot be larger.
+     * counts with {@link Counting#COMPLETE}, so it stays below 2 GiB. Arrays, and the lengths in snapshots, cannot be
+     * larger.
      */
     public static final long MOST = 1L << 30;
 
     /** The memory of the counter for one context. */
     private static final int CONTEXT = 160;
+
+    /** The memory of the counter for one name in vectors. */
+    private static final int NAME = 64;
 
     /** Memory is scarce if events cannot get so many percent of their limit. */
     private static final int SCARCE = 50;
@@ -35,7 +41,11 @@ public final class StateMeter {
     private final LongSupplier publishers;
     /** Each distinct causal context is stored and counted once. */
     private final Map<CausalContext, Shared> contexts = new LinkedHashMap<>();
+    /** How many stored vectors have each process. They share its name, and keep it after the process is retired. */
+    private final Map<String, Integer> names = new LinkedHashMap<>();
 
+    private Counting counting = Counting.PARTIAL;
+    private long nameBytes;
     private long limit = STANDARD;
     private long used;
     private long spare;
@@ -67,7 +77,39 @@ public final class StateMeter {
     }
 
     public Memory memory() {
-        return new Memory(used + publishers.getAsLong(), limit, spare);
+        return new Memory(used + publishers.getAsLong() + nameBytes(), limit, spare);
+    }
+
+    public Counting counting() {
+        return counting;
+    }
+
+    /** Sets how sizes are counted. The caller must count again what the state already has. */
+    public void count(Counting way) {
+        counting = way;
+    }
+
+    /** Returns how many bytes are counted for the names in all stored vectors. */
+    public long nameBytes() {
+        return counting.ifComplete(nameBytes);
+    }
+
+    /** Notes that one more vector is stored. */
+    public void storeNames(VectorClock vector) {
+        vector.forEach((process, count) -> {
+            if (names.merge(process, 1, Integer::sum) == 1) {
+                nameBytes += NAME + sizeOfName(process);
+            }
+        });
+    }
+
+    /** Notes that a vector is no longer stored. */
+    public void removeNames(VectorClock vector) {
+        vector.forEach((process, count) -> {
+            if (names.computeIfPresent(process, (same, uses) -> uses == 1 ? null : uses - 1) == null) {
+                nameBytes -= NAME + sizeOfName(process);
+            }
+        });
     }
 
     /** Notes by how many bytes the old events have grown that can make room for new ones; negative if shrunk. */
@@ -116,6 +158,7 @@ public final class StateMeter {
         Shared shared = contexts.computeIfAbsent(context, Shared::new);
         if (shared.uses++ == 0) {
             grow(sizeOf(context));
+            storeNames(context.vector());
         }
         return shared.context;
     }
@@ -125,6 +168,7 @@ public final class StateMeter {
         if (!context.isEmpty()
                 && contexts.computeIfPresent(context, (same, shared) -> --shared.uses == 0 ? null : shared) == null) {
             shrink(sizeOf(context));
+            removeNames(context.vector());
         }
     }
 
@@ -213,25 +257,8 @@ public final class StateMeter {
         steps = 0;
     }
 
-    /** Returns about how many bytes a text takes. */
-    public static long sizeOf(String text) {
-        long bytes = text.length();
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) > 0xFF) {
-                bytes = 2L * text.length(); // one such character makes all others take two bytes
-                break;
-            }
-        }
-        return 40 + ((bytes + 7) & ~7L);
-    }
-
-    /** As {@link #sizeOf(String)}, for a name, which has only ASCII characters. */
+    /** Returns about how many bytes a name takes, which has only ASCII characters. */
     public static long sizeOfName(String name) {
         return 40 + ((name.length() + 7) & ~7L);
-    }
-
-    /** Returns about how many bytes a text takes, if it is there. */
-    public static long sizeOf(Optional<String> text) {
-        return text.map(present -> 16 + sizeOf(present)).orElse(0L);
     }
 }

@@ -54,6 +54,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.COUNTS_ALL) {
+            return Rules.COUNTS_ALL;
+        }
         if (level >= FeatureLevel.SAVES_MEMORY) {
             return Rules.SAVES_MEMORY;
         }

@@ -25,8 +25,11 @@ public final class FeatureLevel {
     /** From this level on, a state that is short of memory forgets what is gone, and stores less of the rest. */
     public static final int SAVES_MEMORY = 5;
 
+    /** From this level on, the memory of the state includes every text and name that events and entries keep. */
+    public static final int COUNTS_ALL = 6;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     private FeatureLevel() {}
 }

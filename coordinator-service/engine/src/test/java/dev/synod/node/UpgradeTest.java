@@ -195,14 +195,15 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 2, 3, 4, 5))
+        assertThat(List.of(1, 2, 3, 4, 5, 6))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
                 .containsExactly(
                         Rules.FIRST,
                         Rules.FIRST,
                         Rules.ROOM_FROM_ALL_TOPICS,
                         Rules.ROOM_FOR_ITSELF,
-                        Rules.SAVES_MEMORY);
+                        Rules.SAVES_MEMORY,
+                        Rules.COUNTS_ALL);
     }
 
     @Test

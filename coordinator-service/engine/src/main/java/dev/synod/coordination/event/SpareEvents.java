@@ -26,6 +26,8 @@ final class SpareEvents {
 
     /** Adds an event to its topic. */
     void add(StampedEvent event, TopicEntry topic, boolean hasArchive) {
+        meter.storeNames(event.stamp().vector());
+        meter.storeNames(EventSize.context(event.content()).vector());
         if (topic.name().isReserved()) {
             topic.add(event);
             return;
@@ -40,6 +42,8 @@ final class SpareEvents {
 
     /** Removes the oldest event from its topic. */
     StampedEvent takeFirst(TopicEntry topic, boolean hasArchive) {
+        meter.removeNames(topic.events().getFirst().stamp().vector());
+        meter.removeNames(EventSize.context(topic.events().getFirst().content()).vector());
         if (topic.name().isReserved()) {
             return topic.takeFirst();
         }

@@ -1,8 +1,5 @@
 package dev.synod.coordination.event;
 
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
-import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.StateMeter;
@@ -13,7 +10,6 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +19,15 @@ final class TopicEntry {
     /** The memory of a topic, without its name and events. */
     private static final int TOPIC = 330;
 
+    /** The part of the state's memory that each of the cluster's own topics may take: one in so many. */
+    private static final int SHARES_OF_OWN_TOPICS = 32;
+
+    /** The same while the archive does not have the events yet. */
+    private static final int SHARES_OF_UNARCHIVED = 16;
+
     private final TopicName name;
-    private final EventWindow events = new EventWindow();
+    private final StateMeter meter;
+    private EventWindow events = new EventWindow();
     private long last;
     /** The events up to this sequence are deleted, although some may be stored until later decrees trim them. */
     private long deletedThrough;
@@ -32,9 +35,10 @@ final class TopicEntry {
     /** How many of the oldest events are archived. */
     private int archived;
 
-    TopicEntry(TopicName name, long last) {
+    TopicEntry(TopicName name, long last, StateMeter meter) {
         this.name = name;
         this.last = last;
+        this.meter = meter;
     }
 
     TopicName name() {
@@ -56,7 +60,29 @@ final class TopicEntry {
 
     /** Returns about how many bytes it takes with its events. This visits every event. */
     long countBytes() {
-        return size(name) + events.stream().mapToLong(EventSize::of).sum();
+        return size(name) + events.stream().mapToLong(this::sizeOf).sum();
+    }
+
+    private long sizeOf(StampedEvent event) {
+        return new EventSize(meter.counting()).of(event);
+    }
+
+    /** Measures its events again, because the meter counts in another way now. */
+    void recount() {
+        EventWindow before = events;
+        events = new EventWindow();
+        before.forEach(event -> events.append(event, sizeOf(event)));
+    }
+
+    /** Each of the cluster's own topics has a small share of the memory, because its events are never refused. */
+    boolean isOver(TopicTable.Window window) {
+        long most = name.isReserved() ? Math.min(window.bytes(), meter.limit() / SHARES_OF_OWN_TOPICS) : window.bytes();
+        return events.size() > window.events() || bytes() > most;
+    }
+
+    /** Returns whether one of the cluster's own topics is too large to wait for the archive. */
+    boolean isOverUnarchivedShare() {
+        return bytes() > meter.limit() / SHARES_OF_UNARCHIVED;
     }
 
     /** Returns the last event's instance of a type, if it has that type. The collector then has less to copy. */
@@ -68,7 +94,7 @@ final class TopicEntry {
         StateInvariant.SEQUENCE_GAPLESS.check(
                 event.sequence() == last + 1, () -> event.id() + " as " + event.sequence() + " of " + name + " after "
                         + last);
-        events.add(event);
+        events.append(event, sizeOf(event));
         last = event.sequence();
     }
 
@@ -158,8 +184,7 @@ final class TopicEntry {
             return size;
         }
 
-        @Override
-        public boolean add(StampedEvent event) {
+        void append(StampedEvent event, long eventBytes) {
             if (size == ring.length) {
                 @Nullable StampedEvent[] before = ring;
                 long[] earlier = bytesBefore;
@@ -173,10 +198,9 @@ final class TopicEntry {
             int next = (head + size) & (ring.length - 1);
             ring[next] = event;
             bytesBefore[next] = bytes;
-            bytes += EventSize.of(event);
+            bytes += eventBytes;
             newest = event.position().number();
             size++;
-            return true;
         }
 
         StampedEvent takeFirst() {
@@ -214,69 +238,5 @@ final class TopicEntry {
     /** Returns about how many bytes a topic takes without its events. */
     static long size(TopicName name) {
         return TOPIC + StateMeter.sizeOfName(name.text());
-    }
-
-    /** Estimates how many bytes an event takes on the heap. The result is the same on every node. */
-    static final class EventSize {
-
-        /** No event takes less. */
-        static final int FRAME = 330;
-
-        private static final int VIEW = 220;
-        private static final int COMPONENT = 16;
-        private static final int CAUSE = 90;
-        private static final int ARRAY = 40;
-
-        private EventSize() {}
-
-        static long of(StampedEvent event) {
-            return FRAME
-                    + StateMeter.sizeOf(event.type())
-                    + StateMeter.sizeOf(event.key())
-                    + (long) COMPONENT * event.stamp().vector().size()
-                    + (long) CAUSE * event.causes().size()
-                    + of(event.content());
-        }
-
-        /** Returns the size of the events that drafts become if their publisher knows so many processes. */
-        static long of(List<EventDraft> drafts, int components) {
-            long bytes = 0;
-            for (EventDraft draft : drafts) {
-                bytes += of(draft, components);
-            }
-            return bytes;
-        }
-
-        private static long of(EventDraft draft, int components) {
-            return FRAME
-                    + StateMeter.sizeOf(draft.type())
-                    + StateMeter.sizeOf(draft.key())
-                    + (long) COMPONENT * components
-                    + (long) CAUSE * draft.causes().size()
-                    + of(draft.data());
-        }
-
-        private static long of(EventContent content) {
-            return switch (content) {
-                case EventContent.Json(byte[] bytes) -> ARRAY + bytes.length;
-                case EventContent.OfSession session -> VIEW;
-                case EventContent.OfHold(var hold) -> VIEW + (long) COMPONENT * hold.context().vector().size();
-                case EventContent.OfCandidate(var candidate) ->
-                    VIEW + (long) COMPONENT * candidate.context().vector().size();
-                case EventContent.OfRun(var run) -> VIEW + detail(run);
-                case EventContent.OfJob job -> VIEW;
-                case EventContent.OfMember(int id, String address, var votes) -> VIEW + StateMeter.sizeOf(address);
-                case EventContent.OfFormerMember member -> VIEW;
-                case EventContent.OfPresident president -> VIEW;
-                case EventContent.OfAdminRequest request -> VIEW + StateMeter.sizeOf(request.address());
-                case EventContent.OfDelay delay -> VIEW;
-                case EventContent.Forced(var by, var reason, var forced) ->
-                    VIEW + StateMeter.sizeOf(by) + StateMeter.sizeOf(reason) + of(forced);
-            };
-        }
-
-        private static long detail(RunView run) {
-            return run.state() instanceof RunView.State.Finished finished ? StateMeter.sizeOf(finished.detail()) : 0;
-        }
     }
 }

@@ -13,7 +13,6 @@ import dev.synod.coordination.TopicView;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
-import dev.synod.coordination.event.TopicEntry.EventSize;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
@@ -38,12 +37,6 @@ import java.util.TreeMap;
  * <p>Spec: {@code CausalClocks.tla}, {@code Visible}.
  */
 public final class TopicTable {
-
-    /** The part of the state's memory that each of the cluster's own topics may take: one in so many. */
-    private static final int SHARES_OF_OWN_TOPICS = 32;
-
-    /** The same while the archive does not have the events yet. */
-    private static final int SHARES_OF_UNARCHIVED = 16;
 
     /** How often one decree looks for the oldest event by {@link Rules#FIRST}, to make room for new ones. */
     private static final int MOST_LOOKS = 16;
@@ -188,7 +181,7 @@ public final class TopicTable {
     private TopicEntry entry(TopicName topic) {
         TopicEntry entry = topics.get(topic.text());
         if (entry == null) {
-            entry = new TopicEntry(topic, former.take(topic.text()).orElse(0L));
+            entry = new TopicEntry(topic, former.take(topic.text()).orElse(0L), meter);
             topics.put(topic.text(), entry);
             meter.grow(TopicEntry.size(topic));
         }
@@ -218,7 +211,7 @@ public final class TopicTable {
     }
 
     private void trim(TopicEntry entry) {
-        while (entry.hasDeleted() || (entry.events().size() > 1 && isOver(entry) && mayTrim(entry))) {
+        while (entry.hasDeleted() || (entry.events().size() > 1 && entry.isOver(window) && mayTrim(entry))) {
             if (mayTrim == 0) {
                 untrimmed.put(entry.name().text(), entry);
                 return;
@@ -252,18 +245,10 @@ public final class TopicTable {
         return bytes;
     }
 
-    /** Each of the cluster's own topics has a small share of the memory, because its events are never refused. */
-    private boolean isOver(TopicEntry entry) {
-        long bytes = entry.name().isReserved()
-                ? Math.min(window.bytes(), meter.limit() / SHARES_OF_OWN_TOPICS)
-                : window.bytes();
-        return entry.events().size() > window.events() || entry.bytes() > bytes;
-    }
-
     private boolean mayTrim(TopicEntry entry) {
         boolean isHeldBack = archived.isPresent() && entry.awaitsArchive();
         return !isHeldBack || (entry.name().isReserved() && (unarchivedBytes > bounds.unarchivedBytes()
-                || entry.bytes() > meter.limit() / SHARES_OF_UNARCHIVED));
+                || entry.isOverUnarchivedShare()));
     }
 
     /**
@@ -274,7 +259,7 @@ public final class TopicTable {
      * @param components how many processes the publisher knows
      */
     public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
-        long bytes = EventSize.of(drafts, components + 1);
+        long bytes = new EventSize(meter.counting()).of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (!meter.isFullForEvents(bytes)) {
             return Optional.empty();
@@ -299,8 +284,8 @@ public final class TopicTable {
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */
     private void trimOldest(long bytes, int looks) {
         boolean hasArchive = archived.isPresent();
-        if (meter.isFullForEvents(bytes - spare.bytes())) {
-            return; // other things take the memory
+        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes())) {
+            return; // other things take the memory, even if the old events keep all the names
         }
         for (int look = 0; look < looks && mayTrim > 0 && meter.isFullForEvents(bytes); look++) {
             meter.work(1);
@@ -328,6 +313,17 @@ public final class TopicTable {
     public void keep(Window kept) {
         window = kept;
         trimAll();
+    }
+
+    /** Measures all events again, and trims at once: until the state takes at most {@code allowed} bytes, if it can. */
+    public void recount(long allowed) {
+        topics.values().forEach(TopicEntry::recount);
+        mayTrim = Integer.MAX_VALUE;
+        archived(archived);
+        while (meter.memory().used() > allowed && spare.oldest(archived.isPresent()).isPresent()) {
+            takeFirst(spare.oldest(archived.isPresent()).orElseThrow());
+        }
+        mayTrim = TRIMMED_AT_ONCE;
     }
 
     private void trimAll() {
@@ -473,16 +469,15 @@ public final class TopicTable {
             if (kept < 1 || kept > last || isUntrimmed > 1 || deleted > last) {
                 throw Reader.malformed("topic " + name + " with " + kept + " of " + last + " events");
             }
-            var entry = new TopicEntry(name, last - kept);
+            var entry = new TopicEntry(name, last - kept, meter);
             entry.deletedThrough(deleted);
             for (int j = 0; j < kept; j++) {
                 StampedEvent event = EventCodec.read(name, entry.last() + 1, in);
                 spare.add(event, entry, archived.isPresent());
-                meter.grow(EventSize.of(event));
                 processes.restore(event);
             }
             topics.put(name.text(), entry);
-            meter.grow(TopicEntry.size(name));
+            meter.grow(TopicEntry.size(name) + entry.bytes());
             if (isUntrimmed == 1) {
                 untrimmed.put(name.text(), entry);
             }

@@ -7,6 +7,7 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.TopicName;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -40,11 +41,13 @@ final class AnsweredKeys {
 
     /** Returns about how many bytes the keys take. */
     long bytes() {
-        return answers.keySet().stream().mapToLong(AnsweredKeys::size).sum();
+        return answers.entrySet().stream().mapToLong(entry -> size(entry.getKey(), entry.getValue())).sum();
     }
 
-    private static long size(String key) {
-        return KEY + StateMeter.sizeOf(key);
+    /** A result keeps the name of its topic after the topic is deleted. */
+    private long size(String key, Answered answered) {
+        long topic = StateMeter.sizeOfName(answered.topic().text());
+        return KEY + meter.counting().sizeOf(key) + meter.counting().ifComplete(topic);
     }
 
     /**
@@ -69,8 +72,7 @@ final class AnsweredKeys {
         put(key, answered);
         if (answers.size() > remembered) {
             String oldest = answers.keySet().iterator().next();
-            answers.remove(oldest);
-            meter.shrink(size(oldest));
+            meter.shrink(size(oldest, Objects.requireNonNull(answers.remove(oldest))));
             largestForgotten = Math.max(largestForgotten, number(oldest));
         }
     }
@@ -80,7 +82,7 @@ final class AnsweredKeys {
             answers = new LinkedHashMap<>(4);
         }
         answers.put(key, answered);
-        meter.grow(size(key));
+        meter.grow(size(key, answered));
     }
 
     /** Returns the key as a number from 1; {@link #NONE} if it is not one, or has leading zeros. */

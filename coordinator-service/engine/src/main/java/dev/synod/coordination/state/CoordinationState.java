@@ -3,6 +3,7 @@ package dev.synod.coordination.state;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Counting;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
@@ -47,9 +48,6 @@ import java.util.function.Supplier;
  */
 public final class CoordinationState {
 
-    /** The version of the format of {@link #write}. */
-    private static final int VERSION = 1;
-
     private final Quotas quotas;
     private final SessionTable sessions;
     private final LockTable locks;
@@ -85,7 +83,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.SAVES_MEMORY);
+        return apply(position, at, command, Rules.COUNTS_ALL);
     }
 
     /**
@@ -98,6 +96,7 @@ public final class CoordinationState {
         wall = at;
         Transition transition = begin(position);
         sessions.meter().follow(rules);
+        new Recount(sessions, locks, elections, runs, publishing).runIfDue();
         remnants.makeRoom(at);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
@@ -446,7 +445,8 @@ public final class CoordinationState {
 
     /** As {@link #write}, into {@code out}, which it returns. */
     public Writer writeTo(Writer out) {
-        quotas.write(out.tag(VERSION).number(applied.number()).number(memory().limit()));
+        out.tag(sessions.meter().counting().version());
+        quotas.write(out.number(applied.number()).number(memory().limit()));
         sessions.write(out);
         locks.write(out);
         elections.write(out);
@@ -466,14 +466,12 @@ public final class CoordinationState {
      */
     public static CoordinationState read(ByteBuffer bytes) {
         var in = Reader.ofState(bytes);
-        int version = in.tag();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("a state of version " + version + "; known is " + VERSION);
-        }
+        Counting counting = Counting.ofVersion(in.tag());
         Position applied = Parts.position(in);
         long limit = new Command.SetMemoryLimit(in.number()).bytes(); // checks it
         var state = new CoordinationState(Quotas.read(in));
         state.sessions.meter().limit(limit);
+        state.sessions.meter().count(counting);
         state.applied = applied;
         state.sessions.read(in);
         state.locks.read(in);

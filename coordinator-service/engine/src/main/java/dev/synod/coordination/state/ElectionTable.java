@@ -90,12 +90,12 @@ final class ElectionTable {
         return () -> seen(before.key());
     }
 
-    private static long size(EnterElection asked) {
-        return EntrySizes.candidate(asked.candidate(), asked.value());
+    private long size(EnterElection asked) {
+        return EntrySizes.candidate(asked.candidate(), asked.value(), sessions.meter().counting());
     }
 
-    static long size(CandidateEntry candidate) {
-        return EntrySizes.candidate(candidate.key().candidate(), candidate.value());
+    long size(CandidateEntry candidate) {
+        return EntrySizes.candidate(candidate.key().candidate(), candidate.value(), sessions.meter().counting());
     }
 
     private Supplier<Outcome> create(EnterElection asked, CandidateKey key, Transition transition) {

@@ -1,8 +1,8 @@
 package dev.synod.coordination.state;
 
-import static dev.synod.coordination.StateMeter.sizeOf;
 import static dev.synod.coordination.StateMeter.sizeOfName;
 
+import dev.synod.coordination.Counting;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.CandidateName;
@@ -14,7 +14,6 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.SessionEntry.Opening;
 import dev.synod.coordination.state.SessionEntry.SessionPurpose;
-import java.util.Map;
 
 /**
  * Estimates how many bytes entries take on the heap, with their places in all tables. {@code MemoryTest} compares the
@@ -25,8 +24,6 @@ final class EntrySizes {
     private static final int NAME = 16;
     private static final int SESSION = 390;
     private static final int KEY = 90;
-    private static final int METADATA = 90;
-    private static final int PAIR = 40;
     private static final int PURPOSE = 60;
     private static final int HOLD = 325;
     private static final int LOCK = 190;
@@ -35,7 +32,7 @@ final class EntrySizes {
     private static final int CANDIDATE = 275;
     private static final int ELECTION = 290;
     private static final int IDLE = 100;
-    static final int RUN = 320;
+    private static final int RUN = 320;
     private static final int JOB = 180;
     private static final int PAUSE = 190;
     private static final int ENDED = 200;
@@ -43,25 +40,17 @@ final class EntrySizes {
 
     private EntrySizes() {}
 
-    static long session(ProcessName process, Opening opening) {
+    static long session(ProcessName process, Opening opening, Counting counting) {
         return SESSION
                 + 2 * sizeOfName(process.text())
-                + metadata(opening.metadata())
-                + purpose(opening.purpose())
-                + sizeOf(opening.caller());
+                + counting.sizeOf(opening.metadata())
+                + purpose(opening.purpose(), counting)
+                + counting.sizeOf(opening.caller());
     }
 
-    private static long metadata(Map<String, String> metadata) {
-        long bytes = metadata.isEmpty() ? 0 : METADATA;
-        for (var pair : metadata.entrySet()) {
-            bytes += PAIR + sizeOf(pair.getKey()) + sizeOf(pair.getValue());
-        }
-        return bytes;
-    }
-
-    private static long purpose(SessionPurpose purpose) {
+    private static long purpose(SessionPurpose purpose, Counting counting) {
         return switch (purpose) {
-            case SessionPurpose.OfClient(var key) -> key.map(text -> KEY + sizeOf(text)).orElse(0L);
+            case SessionPurpose.OfClient(var key) -> key.map(text -> KEY + counting.sizeOf(text)).orElse(0L);
             case SessionPurpose.OfHold of -> PURPOSE;
             case SessionPurpose.OfCandidate of -> PURPOSE;
             case SessionPurpose.OfManyHold of -> PURPOSE;
@@ -81,8 +70,8 @@ final class EntrySizes {
         return SEVERAL + NAME + sizeOfName(hold.text()) + (long) PART * locks;
     }
 
-    static long candidate(CandidateName candidate, String value) {
-        return CANDIDATE + NAME + sizeOfName(candidate.text()) + sizeOf(value);
+    static long candidate(CandidateName candidate, String value, Counting counting) {
+        return CANDIDATE + NAME + sizeOfName(candidate.text()) + counting.sizeOf(value);
     }
 
     static long election(ElectionName election) {
@@ -94,23 +83,30 @@ final class EntrySizes {
         return IDLE + sizeOfName(election.text());
     }
 
-    static long run(RunView run) {
-        return RUN + sizeOf(run.runner()) + (run.state() instanceof RunView.State.Finished finished
-                ? sizeOf(finished.detail())
-                : 0);
+    static long run(RunView run, Counting counting) {
+        long detail = run.state() instanceof RunView.State.Finished finished ? counting.sizeOf(finished.detail()) : 0;
+        return claim(run.runner(), run.session(), counting) + detail;
+    }
+
+    /** Returns the size of a run without a detail. It keeps the name of its process after the session has ended. */
+    static long claim(String runner, SessionId session, Counting counting) {
+        return RUN + counting.sizeOf(runner) + counting.ifComplete(sizeOfName(session.process().text()));
     }
 
     static long job(JobName job) {
         return JOB + sizeOfName(job.text());
     }
 
-    static long pause(PauseView pause) {
-        return PAUSE + sizeOfName(pause.job().text()) + sizeOf(pause.reason()) + sizeOf(pause.by());
+    static long pause(PauseView pause, Counting counting) {
+        return PAUSE
+                + sizeOfName(pause.job().text())
+                + counting.sizeOf(pause.reason())
+                + counting.sizeOf(pause.by());
     }
 
-    static long ended(SessionId session, SessionPurpose purpose) {
+    static long ended(SessionId session, SessionPurpose purpose, Counting counting) {
         return ENDED + sizeOfName(session.process().text()) + switch (purpose) {
-            case SessionPurpose.OfClient(var key) -> sizeOf(key);
+            case SessionPurpose.OfClient(var key) -> counting.sizeOf(key);
             case SessionPurpose.OfHold(var key) ->
                 PURPOSE + sizeOfName(key.lock().text()) + sizeOfName(key.hold().text());
             case SessionPurpose.OfCandidate(var key) ->

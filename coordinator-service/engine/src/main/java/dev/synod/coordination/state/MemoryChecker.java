@@ -12,15 +12,20 @@ record MemoryChecker(
 
     void check() {
         long counted = sessions.meter().memory().used();
-        long sum = ofSessions() + ofLocks() + ofElections() + ofRuns() + ofContexts() + publishing.topics().bytes();
-        for (var cursor : publishing.cursors().all()) {
-            sum += cursor.size();
-        }
-        long bytes = sum;
+        long bytes = sum();
         StateChecker.check(
                 counted == bytes,
                 "the memory that is counted is that of all entries",
                 () -> counted + ", not " + bytes);
+    }
+
+    /** Returns the memory of all entries and events. This visits each of them. */
+    long sum() {
+        long sum = ofSessions() + ofLocks() + ofElections() + ofRuns() + ofContexts() + publishing.topics().bytes();
+        for (var cursor : publishing.cursors().all()) {
+            sum += cursor.size();
+        }
+        return sum + sessions.meter().nameBytes();
     }
 
     private long ofSessions() {
@@ -56,7 +61,7 @@ record MemoryChecker(
         for (ElectionEntry election : elections.all()) {
             bytes += EntrySizes.election(election.name());
             for (CandidateEntry candidate : election.all()) {
-                bytes += ElectionTable.size(candidate);
+                bytes += elections.size(candidate);
             }
         }
         bytes += elections.idle().keySet().stream().mapToLong(EntrySizes::idle).sum();
@@ -69,7 +74,7 @@ record MemoryChecker(
     private long ofRuns() {
         long bytes = runs.former().bytes() + runs.pauses().bytes();
         for (JobEntry job : runs.all()) {
-            bytes += EntrySizes.job(job.name()) + job.all().stream().mapToLong(EntrySizes::run).sum();
+            bytes += EntrySizes.job(job.name()) + job.all().stream().mapToLong(runs::size).sum();
         }
         return bytes;
     }

@@ -12,7 +12,6 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateInvariant;
-import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.FormerNames;
@@ -139,7 +138,8 @@ final class RunTable {
 
     private Optional<Outcome> bound(ClaimRun asked) {
         int claims = claimed.getOrDefault(asked.session(), Set.of()).size();
-        long more = EntrySizes.RUN + StateMeter.sizeOf(asked.runner()) + EntrySizes.job(asked.job());
+        long more = EntrySizes.claim(asked.runner(), asked.session(), sessions.meter().counting())
+                + EntrySizes.job(asked.job());
         return sessions.ownedReached(new Owner.InSession(asked.session()), session -> claims + 1, "claimed runs")
                 .or(() -> sessions.meter().refusal(more));
     }
@@ -176,7 +176,7 @@ final class RunTable {
         boolean full = job.filter(entry -> entry.size() >= quotas.runs().runs()).isPresent();
         boolean makesRoom = full || bytes > sessions.meter().limit() / SHARES_OF_RUNS;
         Optional<RunView> oldest = makesRoom ? job.flatMap(JobEntry::forgetOldest) : Optional.empty();
-        oldest.ifPresent(run -> grow(-EntrySizes.run(run)));
+        oldest.ifPresent(run -> grow(-size(run)));
         if (full && oldest.isEmpty()) {
             return new Outcome.QuotaReached(
                     "limit reached: " + quotas.runs().runs() + " runs of job " + asked.job() + " in progress");
@@ -229,7 +229,7 @@ final class RunTable {
         jobs.remove(job.name().text());
         sessions.meter().work(job.size());
         sessions.meter().shrink(EntrySizes.job(job.name()));
-        grow(-job.all().stream().mapToLong(EntrySizes::run).sum());
+        grow(-job.all().stream().mapToLong(this::size).sum());
         former.remember(job.name().text(), job.newestFiring());
     }
 
@@ -240,9 +240,18 @@ final class RunTable {
     }
 
     private void put(RunView run, JobEntry job) {
-        job.find(run.firing()).ifPresent(before -> grow(-EntrySizes.run(before)));
+        job.find(run.firing()).ifPresent(before -> grow(-size(before)));
         job.put(run);
-        grow(EntrySizes.run(run));
+        grow(size(run));
+    }
+
+    long size(RunView run) {
+        return EntrySizes.run(run, sessions.meter().counting());
+    }
+
+    /** Measures the runs again, because the meter counts in another way now. */
+    void recount() {
+        grow(jobs.values().stream().flatMap(job -> job.all().stream()).mapToLong(this::size).sum() - bytes);
     }
 
     private void grow(long more) {
@@ -282,7 +291,7 @@ final class RunTable {
                         : new Outcome.AlreadyClaimed(Optional.of(run));
             case RunView.State.Claimed claim -> {
                 unclaim(run);
-                var detail = sessions.meter().withholds(StateMeter.sizeOf(asked.detail()))
+                var detail = sessions.meter().withholds(sessions.meter().counting().sizeOf(asked.detail()))
                         ? Optional.<String>empty()
                         : asked.detail();
                 RunView finished = put(run, new RunView.State.Finished(
@@ -417,7 +426,7 @@ final class RunTable {
                 throw Reader.malformed("job " + job.name() + " is not in the order of names");
             }
             put(job);
-            job.all().forEach(run -> grow(EntrySizes.run(run)));
+            job.all().forEach(run -> grow(size(run)));
             job.all().stream().filter(run -> run.state() instanceof RunView.State.Claimed).forEach(this::noteClaimed);
         }
         former.read(in, Reader::instant);

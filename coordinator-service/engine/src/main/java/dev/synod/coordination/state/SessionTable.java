@@ -80,7 +80,7 @@ final class SessionTable {
         }
         var purpose = new SessionPurpose.OfClient(asked.key());
         var opening = new SessionEntry.Opening(asked.ttl(), asked.metadata(), purpose, transition.caller());
-        Optional<Outcome> refusal = meter.refusal(EntrySizes.session(asked.process(), opening));
+        Optional<Outcome> refusal = meter.refusal(EntrySizes.session(asked.process(), opening, meter.counting()));
         if (refusal.isPresent()) {
             return refusal::get;
         }
@@ -125,8 +125,8 @@ final class SessionTable {
     Optional<Outcome> refusal(Owner owner, long bytes) {
         return meter.refusal(bytes + switch (owner) {
             case Owner.InSession in -> 0;
-            case Owner.OwnSession(var process, var ttl) ->
-                EntrySizes.session(process, new SessionEntry.Opening(ttl, Map.of(), ANONYMOUS, Optional.empty()));
+            case Owner.OwnSession(var process, var ttl) -> EntrySizes.session(
+                    process, new SessionEntry.Opening(ttl, Map.of(), ANONYMOUS, Optional.empty()), meter.counting());
         });
     }
 

@@ -61,7 +61,7 @@ class EventInvariantsTest {
     /** SEQUENCE_GAPLESS. */
     @Test
     void anEventThatIsNumberedAgainOrWithAGapRings() {
-        var entry = new TopicEntry(ORDERS, 0);
+        var entry = new TopicEntry(ORDERS, 0, meter);
         StampedEvent first = publish(processes.stamp("p@1", CausalContext.EMPTY));
         StampedEvent second = publish(processes.stamp("p@1", first.stamp().context()));
 

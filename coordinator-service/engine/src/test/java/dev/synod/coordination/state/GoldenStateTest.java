@@ -7,6 +7,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.LockMode;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.event.EventLimits;
 import dev.synod.coordination.name.ConsumerName;
@@ -55,10 +56,10 @@ class GoldenStateTest {
     }
 
     /** How the state came about. */
-    private static CoordinationState story() {
+    private static CoordinationState story(Rules rules) {
         var play = new Play(Small.quotas(100, 2, 1_000, 100, 100, 1_000, 100, 100)
                 .with(new Quotas.OfRuns(10, 2))
-                .with(new EventLimits(8, 1 << 20, 1 << 20, 20, 10, 16, 3, 10)));
+                .with(new EventLimits(8, 1 << 20, 1 << 20, 20, 10, 16, 3, 10)), rules);
         play.say(new Command.OpenSession(
                 new ProcessName("p"), Duration.ofMillis(10_500), Map.of("zone", "ä"), Optional.of("key")));
         var open = new Command.OpenSession(new ProcessName("q"), Play.TTL, Map.of(), Optional.empty());
@@ -131,7 +132,7 @@ class GoldenStateTest {
 
     @Test
     void isWrittenAsItWas() throws IOException {
-        byte[] written = story().write();
+        byte[] written = story(Rules.SAVES_MEMORY).write();
         if (Boolean.getBoolean("synod.write")) {
             Files.write(FILE, written);
         }
@@ -143,6 +144,16 @@ class GoldenStateTest {
     void isReadAsTheStateThatThisStoryLeadsTo() throws IOException {
         var read = CoordinationState.read(ByteBuffer.wrap(Files.readAllBytes(FILE)));
 
-        assertThat(new Likeness().differences(read, story())).isEmpty();
+        assertThat(new Likeness().differences(read, story(Rules.SAVES_MEMORY))).isEmpty();
+    }
+
+    @Test
+    void differsOnlyInItsVersionIfItCountsAll() throws IOException {
+        byte[] bytes = Files.readAllBytes(FILE);
+        bytes[0] = 2;
+
+        assertThat(story(Rules.COUNTS_ALL).write()).isEqualTo(bytes);
+        assertThat(new Likeness().differences(CoordinationState.read(ByteBuffer.wrap(bytes)), story(Rules.COUNTS_ALL)))
+                .isEmpty();
     }
 }

@@ -117,7 +117,7 @@ final class HeapMeasurement {
     }
 
     /** Returns how many bytes are in use after a garbage collection. */
-    private static long heap() {
+    static long heap() {
         var runtime = Runtime.getRuntime();
         long least = Long.MAX_VALUE;
         for (int i = 0; i < 4; i++) { // only each fourth collection removes all that is dead

@@ -35,7 +35,8 @@ final class Likeness {
     /** For looking up only: nothing walks along them, so their order decides nothing. */
     static final Set<String> UNORDERED = Set.of(
             "LockTable.locks", "ElectionEntry.candidates", "EndedSessions.ofHolds", "SessionTable.byKey",
-            "EndedSessions.ofMultiHolds", "RunTable.claimed", "StateMeter.contexts", "ReleaseContexts.uses");
+            "EndedSessions.ofMultiHolds", "RunTable.claimed", "StateMeter.contexts", "ReleaseContexts.uses",
+            "StateMeter.names");
 
     private final Map<String, Set<String>> values = new TreeMap<>();
     private final Set<String> notCompared = new TreeSet<>();

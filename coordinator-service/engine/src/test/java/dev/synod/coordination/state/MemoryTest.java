@@ -53,6 +53,18 @@ class MemoryTest {
         });
     }
 
+    @Test
+    @Timeout(240)
+    void countsNoLessThanTheHeapThatTheLargestRequestsTake() throws IOException, InterruptedException {
+        List<String> lines = run("-Xmx512m", LargestRequests.class);
+
+        System.out.println("bytes on the heap, after reading, and counted:\n" + String.join("\n", lines));
+        assertThat(lines).hasSize(LargestRequests.Kind.values().length).allSatisfy(line -> {
+            long[] bytes = Arrays.stream(line.split(" ")).skip(1).mapToLong(Long::parseLong).toArray();
+            assertThat(bytes[2]).isGreaterThanOrEqualTo(Math.max(bytes[0], bytes[1]));
+        });
+    }
+
     /** A process of 256 MB needs about 90 MB for itself. The rest holds the state twice while it makes a snapshot. */
     @Test
     @Timeout(240)

@@ -9,6 +9,7 @@ import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -31,6 +32,7 @@ final class Play {
     static final Duration TTL = Duration.ofSeconds(10);
 
     final CoordinationState coordination;
+    private final Rules rules;
     private long slot;
     private List<StateChange> changes = List.of();
     private List<StateChange> grown = List.of();
@@ -41,12 +43,17 @@ final class Play {
     }
 
     Play(Quotas quotas) {
+        this(quotas, Rules.COUNTS_ALL);
+    }
+
+    Play(Quotas quotas, Rules rules) {
         coordination = new CoordinationState(quotas);
+        this.rules = rules;
     }
 
     Outcome say(Command command) {
         slot++;
-        ApplyResult applied = coordination.apply(new Position(slot), now(), command);
+        ApplyResult applied = coordination.apply(new Position(slot), now(), command, rules);
         grown = applied.changes().stream().filter(StateChange.TopicGrew.class::isInstance).toList();
         changes = applied.changes().stream().filter(change -> !grown.contains(change)).toList();
         context = applied.context();

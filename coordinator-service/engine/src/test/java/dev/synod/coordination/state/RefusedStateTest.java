@@ -28,7 +28,7 @@ class RefusedStateTest {
 
         assertThatThrownBy(() -> CoordinationState.read(ByteBuffer.wrap(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a state of version 3; known is 1");
+                .hasMessage("a state of version 3; known are 1 and 2");
     }
 
     static Stream<Arguments> parts() {
