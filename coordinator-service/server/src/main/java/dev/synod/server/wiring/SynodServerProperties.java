@@ -79,7 +79,7 @@ public record SynodServerProperties(
      * @param patience how long a node waits for a heartbeat before it tries to elect another president. Too short
      *     changes presidents because of a slow disk or a garbage collection; too long leaves the cluster without a
      *     president. While events are large, nodes wait three times as long; while disks are slow, up to
-     *     eight times
+     *     eight times. If elections fail, they wait twice as long each time, up to 16 times
      */
     public record Consensus(
             @DefaultValue("50ms") Duration heartbeat, @DefaultValue("400ms") Duration patience) {}
