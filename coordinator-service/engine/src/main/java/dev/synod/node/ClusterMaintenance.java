@@ -313,9 +313,9 @@ final class ClusterMaintenance {
         }
     }
 
-    /** A node that cannot keep up stays silent, so that its readers choose another source. */
+    /** A node that cannot keep up, or does not know its cluster yet, stays silent. Readers then choose another. */
     private boolean canFeed() {
-        return consensus.isPresiding() || !snapshots.lacksRoom();
+        return consensus.isPresiding() || (!snapshots.lacksRoom() && consensus.configuration().hasDisks());
     }
 
     void onElsewhere(NodeId from, PeerMessage.Elsewhere elsewhere, long now) {

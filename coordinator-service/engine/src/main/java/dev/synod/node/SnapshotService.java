@@ -54,6 +54,9 @@ final class SnapshotService {
     private final SnapshotSender sender;
     private final long heartbeat;
     private Slot last = Slot.ZERO;
+    /** The last slot of a snapshot that an operator has restored. It lacks the disks and the level of the founding. */
+    private Optional<Slot> restored = Optional.empty();
+
     private boolean busy;
     private Optional<Long> failedAt = Optional.empty();
     private Optional<Kept> kept = Optional.empty();
@@ -98,6 +101,7 @@ final class SnapshotService {
         contents.ifPresent(remembered -> {
             last = remembered.through();
             isMarked = remembered.difference().isPresent();
+            restored = Optional.of(last).filter(slot -> !remembered.foundation().latest().hasDisks());
         });
         return contents;
     }
@@ -352,15 +356,16 @@ final class SnapshotService {
 
     /** Sends the first part of a snapshot to a peer that asked for truncated decrees. */
     void outOfReach(NodeId peer, long now) {
-        if (difference.isPresent()) {
-            return; // this node gets another state itself, and the peer asks again
+        if (difference.isPresent() || !consensus.configuration().hasDisks()) {
+            return; // this node waits for another state or for the founding, and the peer asks again
         }
         // While it is busy, two snapshots in memory would be too many; the peer asks again.
         if (!sender.offer(peer, now) && !loading && !busy) {
             loading = true;
             background.run(() -> ports.journal().snapshot(), loaded -> {
                 loading = false;
-                loaded.ifPresentOrElse(snapshot -> sender.offer(peer, snapshot, now), () -> shipNew(peer));
+                loaded.filter(snapshot -> !restored.equals(Optional.of(snapshot.through())))
+                        .ifPresentOrElse(snapshot -> sender.offer(peer, snapshot, now), () -> shipNew(peer));
             });
         }
     }

@@ -85,7 +85,7 @@ final class Table {
         for (int number = 1; number <= nodes; number++) {
             voters.add(new NodeId(number));
         }
-        voters.headSet(new NodeId(present), true).forEach(this::start);
+        voters.stream().limit(present).forEach(this::start);
     }
 
     /** From its next start on, the node runs a release that supports this feature level. */

@@ -1,5 +1,6 @@
 package dev.synod.simulation.law;
 
+import dev.synod.node.NodeStatus;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Effect.AnsweredFounding;
@@ -14,16 +15,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Counts who has adopted which founding record: disks may adopt the same one in different attempts. Laws: FOUNDED_ONCE,
- * and PERSIST_FIRST for what binds a disk to it.
+ * ONE_DISK, and PERSIST_FIRST for what binds a disk to it.
  */
 final class FoundingChecker implements Watch {
 
     private final Ledger ledger;
     private final Map<Configuration, Set<NodeId>> adopted = new HashMap<>();
     private final Map<NodeId, FoundingAttempt> answered = new HashMap<>();
+    private final Map<NodeId, Configuration> known = new TreeMap<>();
 
     FoundingChecker(Ledger ledger) {
         this.ledger = ledger;
@@ -49,6 +52,21 @@ final class FoundingChecker implements Watch {
             Law.FOUNDED_ONCE.check(established.size() <= 1, () -> "majorities have adopted " + adopted);
             established.forEach(ledger.electorates()::founded);
         }
+    }
+
+    @Override
+    public void turned(NodeId node, NodeStatus status) {
+        var latest = status.membership().configuration();
+        if (!latest.equals(known.put(node, latest))) {
+            known.forEach((other, theirs) -> latest.voters().disks().forEach((voter, disk) -> Law.ONE_DISK.check(
+                    theirs.voters().disks().getOrDefault(voter, disk).equals(disk),
+                    () -> "nodes " + node + " and " + other + " know node " + voter + " by different disks")));
+        }
+    }
+
+    @Override
+    public void crashed(NodeId node, String where) {
+        known.remove(node);
     }
 
     @Override

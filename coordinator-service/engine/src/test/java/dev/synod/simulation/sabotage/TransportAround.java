@@ -2,9 +2,7 @@ package dev.synod.simulation.sabotage;
 
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
-import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** Passes everything on to an honest transport; a liar changes what it likes. */
@@ -19,11 +17,6 @@ class TransportAround implements Transport {
     @Override
     public void send(NodeId to, PeerMessage message) {
         honest.send(to, message);
-    }
-
-    @Override
-    public void setDisks(Map<NodeId, DiskId> disks) {
-        honest.setDisks(disks);
     }
 
     @Override

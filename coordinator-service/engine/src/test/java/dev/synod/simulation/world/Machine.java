@@ -12,12 +12,10 @@ import dev.synod.node.Transport;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.NodeId;
-import dev.synod.simulation.law.Law;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -97,7 +95,6 @@ public final class Machine implements Transport.Inbox {
         private final Transport.Inbox inbox;
         private final Coordinator door;
         private final List<Runnable> mourners = new ArrayList<>();
-        private Map<NodeId, DiskId> disks = Map.of();
 
         Life() {
             journal = new SimulatedJournal(
@@ -121,17 +118,6 @@ public final class Machine implements Transport.Inbox {
         @Override
         public void connectTo(SortedMap<NodeId, String> nodes) {
             world.network().call(id(), nodes.keySet());
-        }
-
-        @Override
-        public void setDisks(Map<NodeId, DiskId> known) {
-            disks = known;
-            for (var other : world.machines()) {
-                var theirs = other.life.map(running -> running.disks).orElse(Map.of());
-                known.forEach((voter, disk) -> Law.ONE_DISK.check(
-                        theirs.getOrDefault(voter, disk).equals(disk),
-                        () -> "node " + id() + " knows " + known + ", and node " + other.id() + " knows " + theirs));
-            }
         }
 
         /** Some time later; much later if the machine is busy. */
