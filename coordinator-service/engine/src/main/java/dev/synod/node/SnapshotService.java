@@ -54,7 +54,7 @@ final class SnapshotService {
     private final SnapshotSender sender;
     private final long heartbeat;
     private Slot last = Slot.ZERO;
-    /** The last slot of a snapshot that an operator has restored. It lacks the disks and the level of the founding. */
+    /** The last slot of a snapshot that an operator has restored. It lacks what the founding record says. */
     private Optional<Slot> restored = Optional.empty();
 
     private boolean busy;

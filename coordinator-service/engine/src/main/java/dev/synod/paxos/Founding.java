@@ -267,9 +267,10 @@ public final class Founding {
     }
 
     private Founded found() {
-        // The cluster begins at the highest level that all of them support.
+        // The cluster begins at the highest level that all of them support. But a restored state keeps its level: a
+        // node that has this state and not the record would apply later decrees by other rules.
         int common = empty.values().stream().mapToInt(EmptyDisk::level).min().orElse(level);
-        var initial = named.orElseThrow().raisedTo(common);
+        var initial = first.isAbove(Slot.ZERO.next()) ? named.orElseThrow() : named.orElseThrow().raisedTo(common);
         for (var answer : empty.entrySet()) {
             if (!excused.contains(answer.getKey())) {
                 initial = initial.withDisk(answer.getKey(), answer.getValue().disk());

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.NodeId;
@@ -10,10 +11,11 @@ import dev.synod.paxos.SnapshotMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A restored snapshot is older than the founding. It names neither the new cluster's disks nor its feature level. */
+/** A restored snapshot is older than the founding. So it does not name the new cluster's disks. */
 class RestoredClusterTest {
 
     private static final NodeId OBSERVER = new NodeId(9);
@@ -42,6 +44,28 @@ class RestoredClusterTest {
         assertThatTheObserverIsOfThisCluster();
     }
 
+    /** It never gets the founding record. If that raised the feature level, it ignored all commands of that level. */
+    @Test
+    void aVoterThatWasLeftOutAppliesAllCommands() {
+        List.of(1, 2).forEach(this::restore);
+        table.advance(Duration.ofSeconds(1));
+        assertThat(table.wait(table.node(1).found(Set.of(new NodeId(3))))).isEqualTo(new AdminDecision.Accepted());
+        table.advance(Duration.ofSeconds(2));
+        var session = table.openSession();
+
+        restore(3);
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(table.node(3).status().membership().voting()).isTrue();
+        assertThatItKnows(3, session);
+    }
+
+    private void assertThatItKnows(int node, SessionId session) {
+        var seen = table.node(node).read(state -> state.session(session).isPresent(), Duration.ofSeconds(5));
+        assertThat(table.wait(seen))
+                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value()).isEqualTo(true));
+    }
+
     private void restore(int node) {
         var members = Configuration.founding(
                 new TreeMap<>(Map.of(new NodeId(1), "a:1", new NodeId(2), "b:1", new NodeId(3), "c:1")));
@@ -55,13 +79,8 @@ class RestoredClusterTest {
 
     private void assertThatTheObserverIsOfThisCluster() {
         table.advance(Duration.ofSeconds(5));
-        var session = table.openSession();
 
-        var seen = table.node(9).read(state -> state.session(session).isPresent(), Duration.ofSeconds(5));
-
-        assertThat(table.wait(seen)).isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
-                .as("it applies commands of the founding's feature level")
-                .isEqualTo(true));
+        assertThatItKnows(9, table.openSession());
         var known = table.node(9).status().membership().governing();
         assertThat(known.hasDisks()).isTrue();
         assertThat(known).isEqualTo(table.president().status().membership().governing());
