@@ -28,7 +28,11 @@ public enum Counting {
         return version;
     }
 
-    /** @throws IllegalArgumentException if no written state begins with this byte */
+    /**
+     * Returns how a written state counts that begins with this byte.
+     *
+     * @throws IllegalArgumentException if no written state begins with it
+     */
     public static Counting ofVersion(int version) {
         for (Counting counting : values()) {
             if (counting.version == version) {
