@@ -44,6 +44,7 @@ final class LargestRequests {
     private static final AttemptId ATTEMPT = new AttemptId(1);
 
     /** What a client repeats. */
+    @SuppressWarnings("ImmutableEnumChecker") // its lambdas do not change, though no annotation says so
     enum Kind {
         OPEN_SESSIONS(LargestRequests::openLargest),
         CLOSED_SESSIONS(all -> all.say(new Command.CloseSession(all.openLargest()))),
@@ -97,8 +98,11 @@ final class LargestRequests {
             long counted = requests.repeat(kind, 900).state.memory().used();
             long live = HeapMeasurement.heap() - before;
             requests.restore();
-            System.out.printf("%s: %d %d %d%n", kind, live, HeapMeasurement.heap() - before, counted);
-            Reference.reachabilityFence(requests);
+            try {
+                System.out.printf("%s: %d %d %d%n", kind, live, HeapMeasurement.heap() - before, counted);
+            } finally {
+                Reference.reachabilityFence(requests);
+            }
         }
     }
 
