@@ -59,7 +59,7 @@ class StalledNodeTest {
 
     @Test
     void isNotReadyAndRefusesNewRequestsUntilTheTurnEnds() {
-        duringASync(() -> {
+        var unused = duringASync(() -> {
             pass(Duration.ofSeconds(6));
 
             assertThat(node.status().ready()).isFalse();
@@ -95,7 +95,7 @@ class StalledNodeTest {
         var service = new ProblemService(new NodeClient(node), InstantSource.system(), TreeMap::new, List.of());
         var request = new RequestContext(CausalContext.EMPTY, new TableWaiter(new Table(1), () -> {}));
 
-        duringASync(() -> {
+        var unused = duringASync(() -> {
             pass(Duration.ofSeconds(6));
 
             var listed = (Result.Ok<ProblemList>) service.problems(ReadAccess.ALL, request);
@@ -110,7 +110,7 @@ class StalledNodeTest {
     @Test
     void aSlowDiskIsNoStall() {
         for (int seconds : List.of(2, 2, 8)) {
-            duringASync(() -> {
+            var unused = duringASync(() -> {
                 pass(Duration.ofSeconds(seconds));
 
                 assertThat(node.status().ready()).isTrue();
@@ -120,7 +120,7 @@ class StalledNodeTest {
 
     @Test
     void aPauseOfTheWholeProcessIsNoStall() {
-        duringASync(() -> {
+        var unused = duringASync(() -> {
             pass(Duration.ofSeconds(1));
             now.addAndGet(Duration.ofMinutes(1).toNanos());
             pass(Duration.ofSeconds(1));
