@@ -1,7 +1,7 @@
 package dev.synod.node;
 
-import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Effect.Founded;
+import dev.synod.paxos.KnownDisks;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ final class ClusterIdentity {
     private final Transport transport;
     private final ConsensusDriver consensus;
     private Optional<Founded> record = Optional.empty();
-    private Optional<Configuration> configuration = Optional.empty();
+    private KnownDisks disks = KnownDisks.NONE;
 
     ClusterIdentity(Transport transport, ConsensusDriver consensus) {
         this.transport = transport;
@@ -27,10 +27,10 @@ final class ClusterIdentity {
             record = founded;
             founded.ifPresent(known -> transport.setFounding(known.fingerprint()));
         }
-        var latest = Optional.of(consensus.configuration());
-        if (!latest.equals(configuration)) {
-            configuration = latest;
-            transport.setDisks(latest.get().voters().disks());
+        var latest = consensus.votingRight().knownDisks();
+        if (!latest.equals(disks)) {
+            transport.setDisks(latest);
         }
+        disks = latest; // the same object is equal at once
     }
 }

@@ -3,7 +3,7 @@ package dev.synod.node;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.node.PeerMessage.Relayed;
 import dev.synod.paxos.Ballot;
-import dev.synod.paxos.DiskId;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -189,7 +189,7 @@ final class Detours implements Transport {
     }
 
     @Override
-    public void setDisks(Map<NodeId, DiskId> disks) {
+    public void setDisks(KnownDisks disks) {
         direct.setDisks(disks);
     }
 

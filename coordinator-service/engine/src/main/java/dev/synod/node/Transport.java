@@ -1,8 +1,7 @@
 package dev.synod.node;
 
-import dev.synod.paxos.DiskId;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
-import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -48,10 +47,10 @@ public interface Transport {
     }
 
     /**
-     * Sets the disks of the voters, as far as this node knows them. In one cluster, an id belongs to one disk for ever.
-     * So nodes that know a voter by different disks refuse each other, also if they have no founding record.
+     * Sets the disks of the voters, as far as this node knows them. Nodes that know a voter by different disks refuse
+     * each other, also if they have no founding record. An observer that knows only other voters is refused too.
      */
-    default void setDisks(Map<NodeId, DiskId> disks) {
+    default void setDisks(KnownDisks disks) {
         // Only implementations that check the identity of peers need them.
     }
 

@@ -7,6 +7,7 @@ import dev.synod.paxos.Effect;
 import dev.synod.paxos.Effect.Founded;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Founding;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.Message.Confirmed;
 import dev.synod.paxos.Message.OfDisks;
 import dev.synod.paxos.Message.OfFounding;
@@ -262,6 +263,10 @@ final class VotingRight {
     /** The founding record; empty if this node joined later, or the cluster is not founded. */
     Optional<Founded> record() {
         return founding.record();
+    }
+
+    KnownDisks knownDisks() {
+        return paxos.knownDisks();
     }
 
     /** Says why this node does not vote although it is a member; empty if it votes. */

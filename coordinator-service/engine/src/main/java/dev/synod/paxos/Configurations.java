@@ -21,6 +21,7 @@ final class Configurations {
     private final int alpha;
     private final TreeMap<Slot, Rule> rules = new TreeMap<>();
     private boolean supposed;
+    private KnownDisks disks = KnownDisks.NONE;
 
     Configurations(int alpha) {
         this.alpha = alpha;
@@ -48,7 +49,13 @@ final class Configurations {
 
     /** Makes {@code configuration} govern the slots from {@code first} on. */
     void govern(Slot first, Configuration configuration) {
-        rules.put(first, new Rule(configuration, configuration.voters()));
+        var rule = new Rule(configuration, configuration.voters());
+        rules.put(first, rule);
+        disks = disks.with(rule.voters(), rules.lastEntry().getValue().voters());
+    }
+
+    KnownDisks disks() {
+        return disks;
     }
 
     void chosen(Slot slot, Configuration configuration) {

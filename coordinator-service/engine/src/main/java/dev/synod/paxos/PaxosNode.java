@@ -135,10 +135,7 @@ public final class PaxosNode {
         return effects.taken();
     }
 
-    /**
-     * Installs a snapshot in place of the ledger up to {@code metadata.through()}. Does nothing if this node already
-     * knows the ledger that far, or presides.
-     */
+    /** Installs a snapshot in place of the ledger that it covers, unless this node knows as much, or presides. */
     public List<Effect> install(SnapshotMetadata metadata) {
         if (metadata.through().isAbove(chosenThrough()) && !isPresiding()) {
             learner.install(metadata);
@@ -199,6 +196,10 @@ public final class PaxosNode {
     /** The latest configuration that this node knows. It must know one. */
     public Configuration configuration() {
         return configurations.latest();
+    }
+
+    public KnownDisks knownDisks() {
+        return configurations.disks();
     }
 
     /** The configuration whose voters decide the next slot. */

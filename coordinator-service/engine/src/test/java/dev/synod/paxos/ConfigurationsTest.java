@@ -302,6 +302,24 @@ class ConfigurationsTest {
         }
     }
 
+    /** An observer that catches up knows the former voters first. It must not look like one of another cluster. */
+    @Test
+    void theDisksOfFormerVotersStayKnown() {
+        var node = Founders.notFounded(FOUR, DISK, ALPHA);
+        node.restore(SnapshotMetadata.of(onlyVoter(ONE)));
+
+        List<Decree> changes =
+                List.of(new Decree.Reconfigured(onlyVoter(TWO)), new Decree.Reconfigured(onlyVoter(THREE)));
+        node.received(THREE, new Chosen(new Slot(1), changes, new Slot(2)));
+
+        assertThat(node.knownDisks().latest()).containsOnlyKeys(THREE);
+        assertThat(node.knownDisks().all()).containsOnlyKeys(ONE, TWO, THREE).containsEntry(TWO, new DiskId(2));
+    }
+
+    private static Configuration onlyVoter(NodeId node) {
+        return Founders.configuration(List.of(node)).withDisk(node, new DiskId(node.number()));
+    }
+
     @Test
     void aConfigurationIsSpelledAndReadBack() {
         var members = new TreeMap<NodeId, Member>();

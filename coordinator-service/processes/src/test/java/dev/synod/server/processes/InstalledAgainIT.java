@@ -2,6 +2,7 @@ package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,33 @@ class InstalledAgainIT {
             Await.until("the sidecar names the remedy", ClusterOfProcesses.START, () ->
                     sidecar.get("/v1/problems").json().toString().contains("restart the observer"));
             assertThat(sidecar.get("/actuator/health/readiness").status()).isEqualTo(503);
+            assertThat(sidecar.put("/v1/locks/ledger/holds/second", TAKE).status()).isEqualTo(503);
+
+            sidecar.kill();
+            sidecar.start().awaitReady(ClusterOfProcesses.START);
+            assertThat(sidecar.put("/v1/locks/ledger/holds/second", TAKE).status()).isEqualTo(409);
+        }
+    }
+
+    /** Node 1001 is what takes the place of node 1 after a lost disk. No voter has ever known a node 1. */
+    @Test
+    void alsoIfTheNewClusterHasNoneOfItsVoters() {
+        try (var cluster = new ClusterOfProcesses("other-voters", 3)) {
+            var voters = cluster.start().nodes().stream().toList();
+            var sidecar = cluster.add(9, "--synod.node.role=observer", "--synod.cluster.members=" + cluster.members());
+            sidecar.start().awaitReady(ClusterOfProcesses.START);
+            assertThat(sidecar.put("/v1/locks/old/holds/a1", TAKE).status()).isEqualTo(200);
+
+            voters.forEach(InstanceProcess::kill);
+            String members = "--synod.cluster.members=" + cluster.members().replaceAll("(\\d)=", "100$1=");
+            var others = Stream.of(1001, 1002, 1003)
+                    .map(id -> cluster.add(id, "--synod.node.id=" + id, members).start())
+                    .toList();
+            others.forEach(voter -> voter.awaitReady(ClusterOfProcesses.START));
+            assertThat(cluster.node(1001).put("/v1/locks/ledger/holds/first", TAKE).status()).isEqualTo(200);
+
+            Await.until("the sidecar names the remedy", ClusterOfProcesses.START, () ->
+                    sidecar.get("/v1/problems").json().toString().contains("restart the observer"));
             assertThat(sidecar.put("/v1/locks/ledger/holds/second", TAKE).status()).isEqualTo(503);
 
             sidecar.kill();

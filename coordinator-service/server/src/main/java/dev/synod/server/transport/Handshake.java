@@ -1,11 +1,15 @@
 package dev.synod.server.transport;
 
 import dev.synod.paxos.DiskId;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Checks, before the first message, that two nodes belong to the same cluster and speak the same protocol. */
 final class Handshake {
@@ -34,7 +38,7 @@ final class Handshake {
 
     private final TransportSettings settings;
     private volatile long founding;
-    private volatile Map<Integer, Long> disks = Map.of();
+    private volatile KnownDisks disks = KnownDisks.NONE;
     private volatile int level;
 
     Handshake(TransportSettings settings) {
@@ -48,10 +52,14 @@ final class Handshake {
     }
 
     /** Sets the disks of this cluster's voters. */
-    void setDisks(Map<NodeId, DiskId> known) {
+    void setDisks(KnownDisks known) {
+        disks = known;
+    }
+
+    private static Map<Integer, Long> numbers(Map<NodeId, DiskId> disks) {
         var numbers = new TreeMap<Integer, Long>();
-        known.forEach((node, disk) -> numbers.put(node.number(), disk.number()));
-        disks = numbers;
+        disks.forEach((node, disk) -> numbers.put(node.number(), disk.number()));
+        return numbers;
     }
 
     /** Sets the feature level in force. Nodes that do not support it are refused. */
@@ -73,7 +81,7 @@ final class Handshake {
                         .setTo(peer.number())
                         .setRole(role())
                         .setFounding(founding)
-                        .putAllDisks(disks)
+                        .putAllDisks(numbers(disks.latest()))
                         .setRelease(Wire.Release.newBuilder()
                                 .setName(settings.release().name())
                                 .setLevel(settings.release().level()))
@@ -128,16 +136,28 @@ final class Handshake {
     /** Refuses the sender if it belongs to another cluster than this node, as far as both know their clusters. */
     Optional<Refusal> otherFounding(Wire.Greeting greeting) {
         boolean hasOtherRecord = greeting.getFounding() != founding && greeting.getFounding() != 0 && founding != 0;
-        boolean knowsOtherDisk = disks.entrySet().stream()
+        var known = numbers(disks.all());
+        boolean knowsOtherDisk = known.entrySet().stream()
                 .anyMatch(voter -> greeting.getDisksOrDefault(voter.getKey(), voter.getValue()) != voter.getValue());
         if (!hasOtherRecord && !knowsOtherDisk) {
-            return Optional.empty();
+            return otherVoters(greeting, known.keySet());
         }
         String remedy = greeting.getRole() == Wire.Role.OBSERVER
                 ? "If the voters were installed again or restored, restart the observer"
                 : "Give each cluster its own synod.cluster.id, or start one of the nodes with an empty data directory";
         return refused(Reason.OTHER_FOUNDING, "node " + greeting.getFrom() + " belongs to another cluster of the same"
                 + " name, which was founded apart from that of node " + settings.self() + ". " + remedy);
+    }
+
+    /** Without a voter in common, nothing shows that an observer's state is of this cluster. */
+    private Optional<Refusal> otherVoters(Wire.Greeting greeting, Set<Integer> known) {
+        var theirs = new TreeSet<>(greeting.getDisksMap().keySet());
+        boolean isUnproven = !theirs.isEmpty() && !known.isEmpty() && Collections.disjoint(theirs, known);
+        return isUnproven && greeting.getRole() == Wire.Role.OBSERVER
+                ? refused(Reason.OTHER_FOUNDING, "node " + greeting.getFrom() + " knows only voters "
+                        + printable(theirs.toString()) + ", which node " + settings.self() + " does not know. If the"
+                        + " voters were installed again, restored or all replaced, restart the observer")
+                : Optional.empty();
     }
 
     /** Whether the greeting is to another id of this node's series, which the settings do not place elsewhere. */

@@ -23,7 +23,6 @@ final class IncomingStream extends FrameStream {
     private volatile Optional<MessageSender> sender = Optional.empty();
     private volatile NodeRelease release = NodeRelease.THIS;
     private Wire.Greeting greeting = Wire.Greeting.getDefaultInstance();
-    private boolean claimsMember;
     private boolean isMember;
     private boolean hasPreface;
 
@@ -61,7 +60,7 @@ final class IncomingStream extends FrameStream {
 
     /** Whether the peer may do more than ask. A node that joins may do so from the moment at which it is added. */
     private boolean isMember() {
-        isMember = isMember || (claimsMember && mayBeMember());
+        isMember = isMember || (from.isPresent() && greeting.getRole() != Wire.Role.OBSERVER && mayBeMember());
         return isMember;
     }
 
@@ -79,7 +78,6 @@ final class IncomingStream extends FrameStream {
     void accept(NodeId peer, Wire.Greeting greeting) {
         from = Optional.of(peer);
         this.greeting = greeting;
-        claimsMember = greeting.getRole() != Wire.Role.OBSERVER;
         release = new NodeRelease(
                 Handshake.printable(greeting.getRelease().getName()), greeting.getRelease().getLevel());
         accept();

@@ -3,7 +3,7 @@ package dev.synod.server.transport;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
-import dev.synod.paxos.DiskId;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.tls.Certificates;
@@ -164,7 +164,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     @Override
-    public void setDisks(Map<NodeId, DiskId> disks) {
+    public void setDisks(KnownDisks disks) {
         transport.handshake().setDisks(disks);
         transport.soon(peerServer::refuseOtherClusters);
     }

@@ -3,13 +3,12 @@ package dev.synod.server.wiring;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
-import dev.synod.paxos.DiskId;
+import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,7 +70,7 @@ final class PeerTransport implements Transport, AutoCloseable {
     }
 
     @Override
-    public void setDisks(Map<NodeId, DiskId> disks) {
+    public void setDisks(KnownDisks disks) {
         tcp.ifPresent(transport -> transport.setDisks(disks));
     }
 
