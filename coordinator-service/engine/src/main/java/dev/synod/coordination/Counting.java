@@ -39,7 +39,7 @@ public enum Counting {
                 return counting;
             }
         }
-        throw new IllegalArgumentException("a state of version " + version + "; known are 1 and 2");
+        throw new IllegalArgumentException("a state of version " + version + "; known are 1 to 3");
     }
 
     /** Returns about how many bytes a text takes. */

@@ -21,7 +21,10 @@ public enum Rules {
     SAVES_MEMORY,
 
     /** The state counts all that clients can make large: see {@link Counting#COMPLETE}. */
-    COUNTS_ALL;
+    COUNTS_ALL,
+
+    /** A hold that shares its lock keeps the context of its grant, also when other holders release the lock. */
+    FIXED_CONTEXTS;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

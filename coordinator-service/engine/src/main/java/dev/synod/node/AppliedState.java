@@ -9,6 +9,7 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Member;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
@@ -70,9 +71,14 @@ final class AppliedState {
         return applied;
     }
 
-    /** Applies the opening of a presidency. */
-    void opened(Slot at, Ballot ballot) {
-        presidencyOpened(state, at, ballot).forEach(watches::onChange);
+    /** Applies the opening of a presidency, at the feature level in force. */
+    void opened(Slot at, Ballot ballot, int level) {
+        opened(state, at, ballot, level).forEach(watches::onChange);
+    }
+
+    /** Applies a president's wall-clock time. */
+    void dated(Slot at, WallTime time) {
+        dated(state, at, time).forEach(watches::onChange);
     }
 
     /** Applies a change of the members. */
@@ -145,14 +151,26 @@ final class AppliedState {
         var slot = before.through().next();
         switch (decree) {
             case Decree.NoOp gap -> {} // does nothing
-            case Decree.Opened(var ballot) -> presidencyOpened(state, slot, ballot);
+            case Decree.Opened(var ballot) -> opened(state, slot, ballot, before.nextLevel());
             case Decree.Reconfigured(var now) -> membersChanged(state, slot, before.latest(), now);
             case Decree.Payload payload -> {
-                return CommandEnvelope.read(payload, before.nextLevel())
+                int level = before.nextLevel();
+                WallTime.read(payload, level).ifPresent(time -> dated(state, slot, time));
+                return CommandEnvelope.read(payload, level)
                         .map(envelope -> envelope.applyTo(state, new Position(slot.number())));
             }
         }
         return Optional.empty();
+    }
+
+    /** At the newer levels, the event waits for the {@link WallTime} that follows. */
+    private static List<StateChange> opened(CoordinationState state, Slot at, Ballot ballot, int level) {
+        return level < FeatureLevel.DATED_CHANGES ? presidencyOpened(state, at, ballot) : List.of();
+    }
+
+    private static List<StateChange> dated(CoordinationState state, Slot at, WallTime time) {
+        state.setWallTime(time.at());
+        return time.opened().map(ballot -> presidencyOpened(state, at, ballot)).orElse(List.of());
     }
 
     private static List<StateChange> presidencyOpened(CoordinationState state, Slot at, Ballot ballot) {

@@ -27,8 +27,6 @@ final class ClusterMaintenance {
         /** Whether this node recently got a message from {@code node}. Always true for this node itself. */
         boolean hears(NodeId node);
 
-        void propose(Configuration configuration);
-
         void handOver(Optional<NodeId> to, Duration within, CompletableFuture<Boolean> done);
 
         /** Replaces the state with that of a snapshot. */
@@ -53,6 +51,7 @@ final class ClusterMaintenance {
     private final long life;
     private final long heartbeat;
     private final ClusterIdentity identity;
+    private final DatedChanges changes;
     private final ObserverFeed observers;
     private final ObserverSync sync;
     private final MembershipChanges membership;
@@ -77,6 +76,7 @@ final class ClusterMaintenance {
         heartbeat = settings.heartbeat().toNanos();
         digests = new StateDigests(settings.self());
         identity = new ClusterIdentity(ports.transport(), consensus);
+        changes = new DatedChanges(consensus, ports.clock());
         observers = new ObserverFeed(settings, ports, consensus);
         sync = new ObserverSync(settings, ports, consensus, observers, host::hears, loop.now());
         reports = new VoterReports(settings);
@@ -183,7 +183,7 @@ final class ClusterMaintenance {
     private void preside(long now) {
         if (isOpen() && consensus.freeSlots() > 0) {
             memory.preside(now, ports.clock().wall());
-            membership.promotion(now).ifPresent(host::propose);
+            membership.promotion(now).ifPresent(changes::propose);
         }
         boolean isUnfit = membership.isOutsider() || digests.obstacle().isPresent() || room().isStuck();
         if (isUnfit && heartbeats % HEARTBEATS_TO_LEAVE == 0) {
@@ -204,6 +204,10 @@ final class ClusterMaintenance {
 
     private boolean isOpen() {
         return host.openPresidency().isPresent();
+    }
+
+    DatedChanges changes() {
+        return changes;
     }
 
     /** Sends pending admin requests to the president, or decides them if this node presides. */
@@ -258,7 +262,7 @@ final class ClusterMaintenance {
             transfer(to, reply);
         } else if (consensus.freeSlots() > 0) { // else the sender asks again
             var passed = membership.decide(request, host::hears, now);
-            passed.proposal().ifPresent(host::propose);
+            passed.proposal().ifPresent(changes::propose);
             reply.accept(passed.ruling());
         }
     }

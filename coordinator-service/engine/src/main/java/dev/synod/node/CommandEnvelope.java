@@ -54,6 +54,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.FIXED_CONTEXTS) {
+            return Rules.FIXED_CONTEXTS;
+        }
         if (level >= FeatureLevel.COUNTS_ALL) {
             return Rules.COUNTS_ALL;
         }

@@ -11,7 +11,6 @@ import dev.synod.node.PeerMessage.ReadFrom;
 import dev.synod.node.metrics.LoopTimings;
 import dev.synod.node.metrics.NodeCounters;
 import dev.synod.paxos.Ballot;
-import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Message.Heartbeat;
@@ -105,7 +104,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             forwardOrPropose();
             consensus.persistThenSpeak(maintenance.willCompact());
             answerConfirmed();
-        } while (canPropose() && ports.clock().nanos() - now < heartbeat); // even with a slow disk, timers must run
+        } while (hasProposals() && ports.clock().nanos() - now < heartbeat); // timers must run, also if slow
         consensus.endTurn();
         maintenance.endTurn();
         state.endTurn();
@@ -119,7 +118,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     long dueNanos() {
-        return canPropose() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
+        return hasProposals() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
+    }
+
+    private boolean hasProposals() {
+        return canPropose() || maintenance.changes().isDue();
     }
 
     private void heartbeatDue() {
@@ -169,6 +172,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void forwardOrPropose() {
+        maintenance.changes().datePresidency();
         maintenance.forwardRequests(now);
         if (!isOpen()) {
             return;
@@ -312,12 +316,13 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 maintenance.reconfigured();
             }
             case Decree.Opened opening -> {
-                state.opened(slot, opening.ballot());
+                state.opened(slot, opening.ballot(), consensus.level(slot));
                 open(opening.ballot());
             }
             case Decree.Payload payload -> {
                 SessionAges.read(payload).ifPresent(expirations::onAges);
                 int level = consensus.level(slot);
+                WallTime.read(payload, level).ifPresent(time -> state.dated(slot, time));
                 CommandEnvelope.read(payload, level)
                         .ifPresent(command -> apply(new Position(slot.number()), command));
                 CommandEnvelope.tooNew(payload, level).ifPresent(commands::notUpgraded);
@@ -377,11 +382,6 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     @Override
     public boolean hears(NodeId node) {
         return detours.hears(node, now);
-    }
-
-    @Override
-    public void propose(Configuration configuration) {
-        consensus.propose(List.of(new Decree.Reconfigured(configuration)));
     }
 
     @Override

@@ -28,8 +28,14 @@ public final class FeatureLevel {
     /** From this level on, the memory of the state includes every text and name that events and entries keep. */
     public static final int COUNTS_ALL = 6;
 
+    /** From this level on, a president records its wall-clock time for the events about presidents and members. */
+    public static final int DATED_CHANGES = 7;
+
+    /** From this level on, the context of a hold that shares its lock does not change while it is held. */
+    public static final int FIXED_CONTEXTS = 7;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     private FeatureLevel() {}
 }

@@ -10,6 +10,7 @@ import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +64,25 @@ class ClusterNewsTest {
         var president = table.president().status();
         assertThat(told.getLast().content())
                 .isEqualTo(new EventContent.OfPresident(president.self().number(), president.ballot().round()));
+    }
+
+    /** They once had the time of the last command, or 1970 before the first. */
+    @Test
+    void haveTheTimeOfTheChangeAlsoInAnIdleCluster() {
+        table.advance(Duration.ofSeconds(10));
+        var president = table.president();
+        Instant first = told(president).getFirst().publishedAt();
+        assertThat(first).isAfter(Instant.EPOCH);
+        var leaving = table.others(president).getFirst().status().self();
+
+        table.wait(president.administer(new AdminRequest.Remove(leaving), WITHIN));
+        table.advance(Duration.ofSeconds(10));
+        table.wait(president.administer(new AdminRequest.Transfer(Optional.empty()), WITHIN));
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(told(president))
+                .extracting(event -> event.type() + " " + Duration.between(first, event.publishedAt()).toSeconds() / 9)
+                .containsExactly("president.changed 0", "member.removed 1", "president.changed 2");
     }
 
     @Test

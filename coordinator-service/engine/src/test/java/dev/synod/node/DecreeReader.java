@@ -25,7 +25,9 @@ public final class DecreeReader {
 
     /** Whether a release that supports all levels could read the decree. */
     public static boolean isReadable(Decree.Payload payload) {
-        return recordsAges(payload) || read(payload, Integer.MAX_VALUE).isPresent();
+        return recordsAges(payload)
+                || WallTime.read(payload, Integer.MAX_VALUE).isPresent()
+                || read(payload, Integer.MAX_VALUE).isPresent();
     }
 
     /** Whether the decree tells the next president how old the sessions are. */

@@ -195,7 +195,7 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 2, 3, 4, 5, 6))
+        assertThat(List.of(1, 2, 3, 4, 5, 6, 7))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
                 .containsExactly(
                         Rules.FIRST,
@@ -203,7 +203,8 @@ class UpgradeTest {
                         Rules.ROOM_FROM_ALL_TOPICS,
                         Rules.ROOM_FOR_ITSELF,
                         Rules.SAVES_MEMORY,
-                        Rules.COUNTS_ALL);
+                        Rules.COUNTS_ALL,
+                        Rules.FIXED_CONTEXTS);
     }
 
     @Test

@@ -43,8 +43,8 @@ import java.util.function.Supplier;
 /**
  * The replicated state. It applies commands in the order of their slots, with the same outcomes on every node.
  *
- * <p>Only {@link #apply}, {@link #presidencyOpened}, {@link #membersChanged} and {@link #raisePosition} change it, and
- * only one thread uses it. Queries return immutable values.
+ * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpened}, {@link #membersChanged} and {@link
+ * #raisePosition} change it, and only one thread uses it. Queries return immutable values.
  */
 public final class CoordinationState {
 
@@ -60,7 +60,7 @@ public final class CoordinationState {
     private final SessionViews views;
     private final Remnants remnants;
     private Position applied = Position.ZERO;
-    /** The wall-clock time of the last command. Decrees of the cluster itself have none. */
+    /** The wall-clock time of the last decree that had one. */
     private Instant wall = Instant.ofEpochSecond(0);
 
     public CoordinationState() {
@@ -83,7 +83,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.COUNTS_ALL);
+        return apply(position, at, command, Rules.FIXED_CONTEXTS);
     }
 
     /**
@@ -106,7 +106,12 @@ public final class CoordinationState {
         return new ApplyResult(outcome.get(), transition.changes(), context, transition.held());
     }
 
-    /** Publishes that a node has become president, at the position that opened its presidency. */
+    /** Sets the time of the events that follow without a command. */
+    public void setWallTime(Instant at) {
+        wall = at;
+    }
+
+    /** Publishes that a node has become president. */
     public List<StateChange> presidencyOpened(Position position, EventContent.OfPresident president) {
         Transition transition = begin(position);
         ClusterEvents.president(president, transition);
@@ -445,17 +450,14 @@ public final class CoordinationState {
 
     /** As {@link #write}, into {@code out}, which it returns. */
     public Writer writeTo(Writer out) {
-        out.tag(sessions.meter().counting().version());
+        out.tag(codec().version());
         quotas.write(out.number(applied.number()).number(memory().limit()));
-        sessions.write(out);
-        locks.write(out);
-        elections.write(out);
-        locks.many().write(out);
-        runs.write(out);
-        publishing.write(out.instant(wall));
-        locks.writeLeft(out);
-        elections.writeLeft(out);
+        codec().write(out, wall);
         return out;
+    }
+
+    private TablesCodec codec() {
+        return new TablesCodec(sessions, locks, elections, runs, publishing);
     }
 
     /**
@@ -466,22 +468,15 @@ public final class CoordinationState {
      */
     public static CoordinationState read(ByteBuffer bytes) {
         var in = Reader.ofState(bytes);
-        Counting counting = Counting.ofVersion(in.tag());
+        int version = in.tag();
+        Counting counting = TablesCodec.counting(version);
         Position applied = Parts.position(in);
         long limit = new Command.SetMemoryLimit(in.number()).bytes(); // checks it
         var state = new CoordinationState(Quotas.read(in));
         state.sessions.meter().limit(limit);
         state.sessions.meter().count(counting);
         state.applied = applied;
-        state.sessions.read(in);
-        state.locks.read(in);
-        state.elections.read(in);
-        state.locks.many().read(in, state.sessions, state.locks);
-        state.runs.read(in);
-        state.wall = in.instant();
-        state.publishing.read(in);
-        state.locks.readLeft(in);
-        state.elections.readLeft(in);
+        state.wall = state.codec().read(in, version);
         in.end();
         try {
             state.check();

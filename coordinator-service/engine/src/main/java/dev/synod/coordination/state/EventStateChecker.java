@@ -25,7 +25,7 @@ record EventStateChecker(SessionTable sessions, LockTable locks, ElectionTable e
                     "a session's clock is not behind its own events",
                     () -> session + " knows " + session.known());
         }
-        locks.all().forEach(lock -> checkKnown(lock.left(), inspection, lock));
+        locks.all().forEach(lock -> lock.contexts().forEach(context -> checkKnown(context, inspection, lock)));
         locks.left().all().forEach((lock, context) -> {
             checkKnown(context, inspection, lock);
             StateChecker.check(
@@ -49,7 +49,7 @@ record EventStateChecker(SessionTable sessions, LockTable locks, ElectionTable e
         var inspection = new TopicsChecker(publishing.topics(), sessions::isOpen);
         inspection.checkPast(applied);
         sessions.all().forEach(session -> inspection.checkPast(session.known(), applied));
-        locks.all().forEach(lock -> inspection.checkPast(lock.left(), applied));
+        locks.all().forEach(lock -> lock.contexts().forEach(context -> inspection.checkPast(context, applied)));
         locks.left().all().values().forEach(context -> inspection.checkPast(context, applied));
         elections.all().forEach(election -> inspection.checkPast(election.left(), applied));
         elections.left().all().values().forEach(context -> inspection.checkPast(context, applied));

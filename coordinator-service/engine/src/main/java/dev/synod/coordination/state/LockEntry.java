@@ -23,8 +23,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A lock that has holders, waiting holds or a lock delay. */
 final class LockEntry {
@@ -85,6 +87,12 @@ final class LockEntry {
         return left;
     }
 
+    /** Returns all contexts that are stored here: {@link #left}, and those of the holders. */
+    List<CausalContext> contexts() {
+        return Stream.concat(Stream.of(left), holders.values().stream().flatMap(holder -> holder.context().stream()))
+                .toList();
+    }
+
     void leave(CausalContext context) {
         left = context;
     }
@@ -136,13 +144,19 @@ final class LockEntry {
         put(LockPlace.Holder.grantedAt(transition.position(), transition.at(), entry));
     }
 
+    /** Gives a holder a context that later releases do not change. */
+    void fixContext(HoldName hold, CausalContext context) {
+        LockPlace.Holder before = Objects.requireNonNull(holders.get(hold));
+        put(new LockPlace.Holder(before.entry(), before.state(), Optional.of(context)));
+    }
+
     private LockPlace.Holder first() {
         return holders.values().iterator().next();
     }
 
     private void put(LockPlace.Holder holder) {
         HoldName hold = holder.entry().key().hold();
-        if (holders.isEmpty()) {
+        if (holders.isEmpty() || (holders.size() == 1 && holders.containsKey(hold))) {
             holders = Map.of(hold, holder);
             return;
         }
@@ -199,7 +213,7 @@ final class LockEntry {
     }
 
     private HoldView seen(LockPlace.Holder holder) {
-        return holder.entry().seen(holder.state(), left);
+        return holder.entry().seen(holder.state(), holder.context().orElse(left));
     }
 
     /** Returns the first {@code limit} holders. */
@@ -271,14 +285,20 @@ final class LockEntry {
 
         HoldEntry entry();
 
-        /** The hold has the lock. */
-        record Holder(HoldEntry entry, HoldView.State.Held state) implements LockPlace {
+        /**
+         * The hold has the lock.
+         *
+         * @param context empty if it is that of the lock, see {@link HolderContexts}
+         */
+        record Holder(HoldEntry entry, HoldView.State.Held state, Optional<CausalContext> context)
+                implements LockPlace {
 
             static Holder grantedAt(Position position, Instant at, HoldEntry entry) {
-                return new Holder(entry, new HoldView.State.Held(FencingToken.grantedAt(position), position, at));
+                var state = new HoldView.State.Held(FencingToken.grantedAt(position), position, at);
+                return new Holder(entry, state, Optional.empty());
             }
 
-            /** Writes all but the hold. The token is the position. */
+            /** Writes all but the hold and the context. The token is the position. */
             void write(Writer out) {
                 out.number(state.position().number()).instant(state.at());
             }

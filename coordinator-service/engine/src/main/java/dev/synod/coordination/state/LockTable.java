@@ -51,6 +51,7 @@ final class LockTable {
     private final MultiHoldTable many;
     /** What the last holders knew, of locks that are no longer stored. */
     private final ReleaseContexts<LockName> left;
+    private final HolderContexts contexts;
 
     private int holds;
 
@@ -58,6 +59,7 @@ final class LockTable {
         this.quotas = quotas;
         this.sessions = sessions;
         many = new MultiHoldTable(sessions.meter());
+        contexts = new HolderContexts(sessions.meter());
         left = new ReleaseContexts<>(quotas.events().released(), sessions.meter());
     }
 
@@ -208,6 +210,7 @@ final class LockTable {
         sessions.meter().work(1);
         leave(lock, sessions.handedOn(lock.left(), entry.session()));
         lock.grant(entry, transition);
+        contexts.granted(lock, entry);
         ClusterEvents.hold("lock.granted", lock.seen(entry.key().hold()).orElseThrow(), entry.session(), transition);
     }
 
@@ -329,11 +332,12 @@ final class LockTable {
     }
 
     private LockPlace remove(HoldKey key, EndReason reason, Transition transition) {
-        LockEntry lock = existing(key.lock());
+        LockEntry lock = find(key.lock()).orElseThrow();
         LockPlace place = lock.find(key.hold()).orElseThrow();
         tellOfEnd(lock.seen(key.hold()).orElseThrow(), reason, place.entry().session(), transition);
         if (place instanceof Holder holder) {
             transition.lose(lock, holder);
+            contexts.removed(holder);
         }
         lock.remove(key.hold());
         sessions.meter().work(1);
@@ -378,7 +382,7 @@ final class LockTable {
                     && place instanceof Holder
                     && place.entry().lockDelay().isPositive();
             if (delayed) {
-                existing(key.lock()).withhold(transition.position(), place.entry().lockDelay());
+                find(key.lock()).orElseThrow().withhold(transition.position(), place.entry().lockDelay());
             }
         }
     }
@@ -408,10 +412,6 @@ final class LockTable {
                 lock.delay().map(LockEntry.Delay::length));
     }
 
-    private LockEntry existing(LockName name) {
-        return find(name).orElseThrow();
-    }
-
     List<LockEntry> page(Pages.Range range) {
         return Pages.page(byName, range, LockEntry::size);
     }
@@ -426,6 +426,10 @@ final class LockTable {
 
     ReleaseContexts<LockName> left() {
         return left;
+    }
+
+    HolderContexts contexts() {
+        return contexts;
     }
 
     int count() {

@@ -82,7 +82,7 @@ record MemoryChecker(
     private long ofContexts() {
         Set<CausalContext> stored = new LinkedHashSet<>();
         sessions.all().forEach(session -> stored.add(session.known()));
-        locks.all().forEach(lock -> stored.add(lock.left()));
+        locks.all().forEach(lock -> stored.addAll(lock.contexts()));
         elections.all().forEach(election -> stored.add(election.left()));
         stored.addAll(locks.left().all().values());
         stored.addAll(elections.left().all().values());

@@ -156,7 +156,7 @@ final class MultiHoldEntry {
         CausalContext left = CausalContext.EMPTY;
         if (!waits()) {
             for (Part part : parts) {
-                left = left.merge(part.lock().left());
+                left = left.merge(part.lock().seen(name).orElseThrow().context());
             }
         }
         return left;

@@ -241,7 +241,7 @@ class InvariantsTest {
             var at = new Position(position);
             var entry = new HoldEntry(
                     new HoldKey(new LockName("ledger"), new HoldName(hold)), open(), mode, Duration.ZERO);
-            return new Holder(entry, new HoldView.State.Held(FencingToken.grantedAt(at), at, Instant.EPOCH));
+            return Holder.grantedAt(at, Instant.EPOCH, entry);
         }
     }
 

@@ -80,6 +80,11 @@ final class NaiveEvents {
         return news.left(lockOrElection);
     }
 
+    /** What had been left behind at its lock when this hold was granted. */
+    CausalContext leftTo(HoldKey holder) {
+        return news.leftTo(holder);
+    }
+
     long last(TopicName topic) {
         return last.getOrDefault(topic, 0L);
     }

@@ -42,6 +42,7 @@ final class NaiveNews {
     private final NaiveCoordination naive;
     private final NaiveClocks clocks;
     private final Map<Object, CausalContext> left = new LinkedHashMap<>();
+    private final Map<HoldKey, CausalContext> granted = new LinkedHashMap<>();
     private final List<Item> expected = new ArrayList<>();
     private UnaryOperator<EventContent> force = UnaryOperator.identity();
 
@@ -109,6 +110,10 @@ final class NaiveNews {
 
     CausalContext left(Object lockOrElection) {
         return left.getOrDefault(lockOrElection, CausalContext.EMPTY);
+    }
+
+    CausalContext leftTo(HoldKey holder) {
+        return granted.getOrDefault(holder, CausalContext.EMPTY);
     }
 
     void changed(Picture before, Picture after, Command command, CausalContext told) {
@@ -195,6 +200,7 @@ final class NaiveNews {
             boolean wasHeld = earlier.filter(other -> other.state() instanceof HoldView.State.Held).isPresent();
             if (isHeld && !wasHeld) {
                 handOn(hold.lock(), hold.session());
+                granted.put(new HoldKey(hold.lock(), hold.hold()), left(hold.lock()));
                 expectHold("lock.granted", hold, true);
             } else if (!isHeld && earlier.isEmpty()) {
                 expectHold("lock.awaited", hold, true);

@@ -43,7 +43,7 @@ final class Play {
     }
 
     Play(Quotas quotas) {
-        this(quotas, Rules.COUNTS_ALL);
+        this(quotas, Rules.FIXED_CONTEXTS);
     }
 
     Play(Quotas quotas, Rules rules) {

@@ -162,7 +162,8 @@ class RandomWalkTest {
             for (LockName lock : RandomCommands.LOCKS) {
                 var expected = naive.lock(lock);
                 same(Bare.of(coordination.lock(lock)), expected);
-                coordination.lock(lock).holders().forEach(hold -> same(hold.context(), events.left(lock)));
+                coordination.lock(lock).holders().forEach(hold ->
+                        same(hold.context(), events.leftTo(new HoldKey(lock, hold.hold()))));
                 if (!expected.holders().isEmpty() || !expected.waiting().isEmpty()) {
                     used.add(expected);
                 }
@@ -194,7 +195,7 @@ class RandomWalkTest {
         private void compareLeft(MultiHoldView held) {
             var left = CausalContext.EMPTY;
             for (MultiHoldView.Share share : held.locks()) {
-                left = left.merge(events.left(share.lock()));
+                left = left.merge(events.leftTo(new HoldKey(share.lock(), held.hold())));
             }
             same(held.context(), left);
         }

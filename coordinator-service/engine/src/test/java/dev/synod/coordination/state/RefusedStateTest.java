@@ -24,11 +24,11 @@ class RefusedStateTest {
 
     @Test
     void anotherVersionIsRefusedByASentenceThatNamesBoth() {
-        byte[] bytes = new Spelling().with("version", "03").bytes();
+        byte[] bytes = new Spelling().with("version", "04").bytes();
 
         assertThatThrownBy(() -> CoordinationState.read(ByteBuffer.wrap(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a state of version 3; known are 1 and 2");
+                .hasMessage("a state of version 4; known are 1 to 3");
     }
 
     static Stream<Arguments> parts() {

@@ -1,0 +1,52 @@
+package dev.synod.coordination.state;
+
+import dev.synod.coordination.Counting;
+import dev.synod.coordination.codec.Reader;
+import dev.synod.coordination.codec.Writer;
+import java.time.Instant;
+
+/** Writes and reads the tables of a state, in the order in which they need each other. */
+record TablesCodec(
+        SessionTable sessions, LockTable locks, ElectionTable elections, RunTable runs, EventPublisher publishing) {
+
+    /** The version of a state that ends with {@link HolderContexts}. {@link Counting} has the earlier ones. */
+    private static final int WITH_CONTEXTS = 3;
+
+    /** Returns the lowest version that can hold these tables, so that earlier releases write the same bytes. */
+    int version() {
+        return locks.contexts().isEmpty() ? sessions.meter().counting().version() : WITH_CONTEXTS;
+    }
+
+    static Counting counting(int version) {
+        return version == WITH_CONTEXTS ? Counting.COMPLETE : Counting.ofVersion(version);
+    }
+
+    void write(Writer out, Instant wall) {
+        sessions.write(out);
+        locks.write(out);
+        elections.write(out);
+        locks.many().write(out);
+        runs.write(out);
+        publishing.write(out.instant(wall));
+        locks.writeLeft(out);
+        elections.writeLeft(out);
+        locks.contexts().write(locks.all(), out);
+    }
+
+    /** Reads into empty tables. Returns the wall-clock time that was written with them. */
+    Instant read(Reader in, int version) {
+        sessions.read(in);
+        locks.read(in);
+        elections.read(in);
+        locks.many().read(in, sessions, locks);
+        runs.read(in);
+        Instant wall = in.instant();
+        publishing.read(in);
+        locks.readLeft(in);
+        elections.readLeft(in);
+        if (version == WITH_CONTEXTS) {
+            locks.contexts().read(locks.all(), in);
+        }
+        return wall;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.synod.coordination.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.api.clock.CausalContext;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.HoldView;
+import dev.synod.coordination.Rules;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.TopicName;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Three holds share a lock. One publishes and releases it, after the grant of "early" and before that of "late". */
+class HolderContextsTest {
+
+    private static Play story(Rules rules) {
+        var play = new Play(Quotas.STANDARD, rules);
+        var writer = play.open("writer");
+        play.ask(Ask.of("ledger", "writer").in(writer).shared());
+        play.ask(Ask.of("ledger", "early").shared());
+        var draft = new EventDraft("t", Optional.empty(), EventContent.Json.of("{}"), List.of());
+        play.say(new Command.Publish(writer, new TopicName("t"), List.of(draft), Optional.empty()));
+        play.release("ledger", "writer");
+        play.ask(Ask.of("ledger", "late").shared());
+        return play;
+    }
+
+    private static List<String> contexts(CoordinationState state) {
+        return state.lock(new LockName("ledger")).holders().stream()
+                .map(HoldView::context)
+                .map(CausalContext::toString)
+                .toList();
+    }
+
+    @Test
+    void aHolderKnowsOnlyOfReleasesBeforeItsGrant() {
+        var state = story(Rules.FIXED_CONTEXTS).coordination;
+
+        assertThat(contexts(state)).containsExactly("lamport=0", "lamport=1;writer@1=1");
+        assertThat(contexts(CoordinationState.read(ByteBuffer.wrap(state.write())))).isEqualTo(contexts(state));
+    }
+
+    @Test
+    void earlierRulesStayAsTheyWere() {
+        var state = story(Rules.COUNTS_ALL).coordination;
+
+        assertThat(contexts(state)).containsExactly("lamport=1;writer@1=1", "lamport=1;writer@1=1");
+        assertThat(state.write()[0]).isEqualTo((byte) 2);
+    }
+
+    @Test
+    void theNewVersionIsWrittenOnlyWhileItIsNeeded() {
+        var play = story(Rules.FIXED_CONTEXTS);
+        assertThat(play.coordination.write()[0]).isEqualTo((byte) 3);
+
+        play.release("ledger", "early");
+        play.release("ledger", "late");
+
+        byte[] bytes = play.coordination.write();
+        assertThat(bytes[0]).isEqualTo((byte) 2);
+        bytes[0] = 3;
+        assertThatThrownBy(() -> CoordinationState.read(ByteBuffer.wrap(bytes)))
+                .hasMessageContaining("no holder with a context of its own");
+    }
+}
