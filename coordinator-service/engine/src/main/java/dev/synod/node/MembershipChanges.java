@@ -68,7 +68,7 @@ final class MembershipChanges {
      */
     Passed decide(AdminRequest wanted, Predicate<NodeId> inTouch, long now) {
         var passed = switch (wanted) {
-            case AdminRequest.Add(NodeId node, String address) -> add(node, Member.joining(address, Optional.empty()));
+            case AdminRequest.Add(NodeId node, String address) -> add(node, address, inTouch);
             case AdminRequest.Replace(NodeId node, String address, NodeId replaced) ->
                 replace(node, Member.joining(address, Optional.of(replaced)), inTouch);
             case AdminRequest.Remove(NodeId node) ->
@@ -78,6 +78,17 @@ final class MembershipChanges {
         };
         proposed |= passed.proposal().isPresent();
         return passed;
+    }
+
+    /** A new node may take the address of one that has stopped, but nobody could reach it at that of a running one. */
+    private Passed add(NodeId node, String address, Predicate<NodeId> inTouch) {
+        var now = consensus.configuration();
+        return now.membersAt(address)
+                .filter(other -> !now.members().containsKey(node) && inTouch.test(other))
+                .findFirst()
+                .map(other -> Passed.not("node " + other + " runs at " + address + ". Give the address of node " + node
+                        + " instead: its host and its synod.peer.port"))
+                .orElseGet(() -> add(node, Member.joining(address, Optional.empty())));
     }
 
     private Passed add(NodeId node, Member member) {

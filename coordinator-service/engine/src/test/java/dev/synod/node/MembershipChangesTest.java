@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
+import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.VoterSet;
 import java.time.Duration;
@@ -24,6 +25,21 @@ class MembershipChangesTest {
 
         assertThat(table.wait(answer)).isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
                 .isInstanceOf(AdminDecision.Declined.class));
+    }
+
+    /** It once became a voter that nobody could connect to. */
+    @Test
+    void aNewMemberMayHaveTheAddressOfAStoppedOneOnly() {
+        var table = withoutNode3();
+        var president = table.president();
+
+        var atRunning = new AdminRequest.Add(new NodeId(4), Founders.address(new NodeId(2)));
+        var atStopped = new AdminRequest.Add(new NodeId(4), Founders.address(new NodeId(3)));
+
+        assertThat(table.wait(president.administer(atRunning, WITHIN)).toString()).contains("node 2 runs at node-2");
+        table.wait(president.administer(atStopped, WITHIN));
+        table.advance(Duration.ofSeconds(1));
+        assertThat(president.status().membership().configuration().joining()).contains(new NodeId(4));
     }
 
     /** The new disk was lost too, before it could vote. Only one member can join at a time. */
