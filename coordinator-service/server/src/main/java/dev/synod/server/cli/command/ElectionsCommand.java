@@ -5,7 +5,7 @@ import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -93,17 +93,12 @@ public final class ElectionsCommand extends ListingCommand {
         @Parameters(index = "1", paramLabel = "CANDIDATE", description = "the new leader")
         private String candidate = "";
 
-        @Option(
-                names = "--reason",
-                required = true,
-                paramLabel = "TEXT",
-                converter = NonBlankReason.class,
-                description = REASON)
-        private String reason = "";
+        @Mixin
+        private ReasonOption reason = new ReasonOption();
 
         @Override
         public Integer call() throws IOException {
-            var body = Map.of("to", candidate, "reason", reason);
+            var body = Map.of("to", candidate, "reason", reason.text());
             instance().post("/v1/elections/" + encoded(election) + "/transfer", body, WITHIN).orRefuse();
             out().println(candidate + " leads " + election);
             return 0;

@@ -11,11 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** Base of the verbs that ask an instance. If the instance refuses, the verb says why and ends with exit code 77. */
 public abstract class InstanceCommand implements Callable<Integer> {
@@ -25,9 +23,6 @@ public abstract class InstanceCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
-
-    /** Description of the option {@code --reason}. */
-    static final String REASON = "why, at most 256 characters; synod events shows it with the change";
 
     private static final Duration FOR_A_HINT = Duration.ofSeconds(2);
 
@@ -76,17 +71,5 @@ public abstract class InstanceCommand implements Callable<Integer> {
     /** A name as a part of a path or query. */
     protected static String encoded(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    /** Refuses a blank {@code --reason}, such as an unset variable of a script. */
-    static final class NonBlankReason implements ITypeConverter<String> {
-
-        @Override
-        public String convert(String text) {
-            if (text.isBlank()) {
-                throw new TypeConversionException("it is blank. Say why, for example --reason 'the process hangs'");
-            }
-            return text;
-        }
     }
 }

@@ -6,7 +6,7 @@ import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -80,7 +80,8 @@ public final class JobsCommand extends ListingCommand {
             description = {
                 "Pauses a job in the whole cluster: no application begins a run of it until you resume it.",
                 "",
-                "Runs that have begun go on. Firings that are due meanwhile are not made up for."
+                "Runs that have begun go on. Firings that are due meanwhile are not made up for.",
+                "Applications log the reason, and synod jobs shows it."
             },
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {" 0:paused", "69:no instance answered", "77:the instance refused; the message says why"},
@@ -90,17 +91,12 @@ public final class JobsCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "JOB", description = "the job's name; synod jobs lists them")
         private String job = "";
 
-        @Option(
-                names = "--reason",
-                required = true,
-                paramLabel = "TEXT",
-                converter = NonBlankReason.class,
-                description = "why, at most 256 characters; applications log it, and synod jobs shows it")
-        private String reason = "";
+        @Mixin
+        private ReasonOption reason = new ReasonOption();
 
         @Override
         public Integer call() throws IOException {
-            instance().put(pause(job), Map.of("reason", reason), WITHIN).orRefuse();
+            instance().put(pause(job), Map.of("reason", reason.text()), WITHIN).orRefuse();
             out().println("paused " + job);
             warnIfUnknown(this, job);
             return 0;

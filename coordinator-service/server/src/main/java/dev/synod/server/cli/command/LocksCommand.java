@@ -7,7 +7,7 @@ import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -115,19 +115,14 @@ public final class LocksCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "LOCK", description = "the lock")
         private String lock = "";
 
-        @Option(
-                names = "--reason",
-                required = true,
-                paramLabel = "TEXT",
-                converter = NonBlankReason.class,
-                description = REASON)
-        private String reason = "";
+        @Mixin
+        private ReasonOption reason = new ReasonOption();
 
         @Override
         public Integer call() throws IOException {
             var path = "/v1/locks/" + encoded(lock);
             boolean wasFree = isShownEmpty(path, "holders");
-            instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
+            instance().delete(path + "?reason=" + encoded(reason.text()), WITHIN).orRefuse();
             out().println(wasFree
                     ? "Nobody held the lock " + lock + ". If it had a lock delay, that is over now.\n"
                             + "Is its name right? synod locks lists those that are held."

@@ -8,7 +8,7 @@ import dev.synod.server.cli.output.TextTable;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -97,19 +97,14 @@ public final class SessionsCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "SESSION", description = "id of the session")
         private String session = "";
 
-        @Option(
-                names = "--reason",
-                required = true,
-                paramLabel = "TEXT",
-                converter = NonBlankReason.class,
-                description = REASON)
-        private String reason = "";
+        @Mixin
+        private ReasonOption reason = new ReasonOption();
 
         @Override
         public Integer call() throws IOException {
             var path = "/v1/sessions/" + encoded(session);
             var before = readForHint(path); // the DELETE succeeds for any id
-            instance().delete(path + "?reason=" + encoded(reason), WITHIN).orRefuse();
+            instance().delete(path + "?reason=" + encoded(reason.text()), WITHIN).orRefuse();
             var problem = before.flatMap(HttpReply::problem).orElse("");
             if (before.filter(HttpReply::ok).isPresent()) {
                 out().println("ended: " + session);
