@@ -290,6 +290,18 @@ class PrintedAnswersTest {
         assertThat(instance.run("members").said()).contains("following").doesNotContain("does not see");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"members add 4 d:7172", "members remove 2"})
+    void aChangeOfMembersSaysOnlyAtASidecarThatItDoesNotSeeTheOtherVoters(String command) {
+        var members = "{\"members\":[{\"id\":1,\"role\":\"voter\",\"state\":\"following\"}],\"changes\":[]}";
+        List.of("GET", "POST", "DELETE").forEach(method -> instance.answers(method + " /v1/cluster/members", members));
+
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR);
+        assertThat(instance.run(command.split(" ")).said()).contains("following", "does not see whether the other");
+        instance.answers("GET /v1/cluster", AT_A_SIDECAR.replace("\"self\":9", "\"self\":1"));
+        assertThat(instance.run(command.split(" ")).said()).contains("following").doesNotContain("does not see");
+    }
+
     @Test
     void aTransferWithoutANameTriesTheNextVoterIfOneIsRefused() {
         var answers = new ArrayDeque<>(List.of(

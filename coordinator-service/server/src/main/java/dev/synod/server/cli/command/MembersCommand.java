@@ -48,9 +48,7 @@ public final class MembersCommand extends PrintingCommand {
     @Override
     public Integer call() throws IOException {
         var reply = instance().get(PATH, WITHIN).orRefuse().json();
-        var note = isJson()
-                ? ""
-                : readForHint("/v1/cluster").map(HttpReply::json).map(StatusCommand::observerNote).orElse("");
+        var note = isJson() ? "" : observerNote(this);
         print(reply, () -> page(reply, terminal()) + note);
         return 0;
     }
@@ -59,6 +57,17 @@ public final class MembersCommand extends PrintingCommand {
         out.print(page(reply.orRefuse().json(), terminal()));
         out.flush();
         return 0;
+    }
+
+    private static int showWithNote(HttpReply reply, InstanceCommand verb) throws IOException {
+        show(reply, verb.out());
+        verb.out().print(observerNote(verb));
+        verb.out().flush();
+        return 0;
+    }
+
+    private static String observerNote(InstanceCommand verb) throws IOException {
+        return verb.readForHint("/v1/cluster").map(HttpReply::json).map(StatusCommand::observerNote).orElse("");
     }
 
     private static String page(JsonNode reply, Terminal terminal) {
@@ -100,7 +109,7 @@ public final class MembersCommand extends PrintingCommand {
 
         @Override
         public Integer call() throws IOException {
-            return show(instance().post(PATH, Map.of("id", id, "address", address), WITHIN), out());
+            return showWithNote(instance().post(PATH, Map.of("id", id, "address", address), WITHIN), this);
         }
     }
 
@@ -123,7 +132,7 @@ public final class MembersCommand extends PrintingCommand {
         public Integer call() throws IOException {
             var instance = instance();
             var removed = instance.delete(PATH + "/" + id, WITHIN);
-            return show(removed.ok() ? instance.get(PATH, WITHIN) : removed, out());
+            return showWithNote(removed.ok() ? instance.get(PATH, WITHIN) : removed, this);
         }
     }
 }
