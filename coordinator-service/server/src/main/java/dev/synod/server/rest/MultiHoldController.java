@@ -124,13 +124,11 @@ class MultiHoldController {
      * request to the node; without a callers file, every caller has it. For others, this waits for the node.
      */
     private void requireRight(String hold, Operation operation, HttpServletRequest request) {
-        var caller = Caller.of(request);
-        if (caller.mayAll(operation, "")) {
+        if (Caller.of(request).mayAll(operation, "")) {
             return;
         }
         switch (locks.locksOf(hold, contexts.of(request))) {
-            case Result.Ok<List<String>> held ->
-                held.body().forEach(lock -> Authorization.require(caller, operation, lock));
+            case Result.Ok<List<String>> held -> Authorization.requireEach(request, operation, held.body());
             case Result.Failed<List<String>> failed -> throw new InvalidRequestException(failed.problem());
         }
     }

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class AuditFilter extends HttpFilter implements DirectFilter {
 
-    /** The request attribute with the names that are in the body and not in the path. */
+    /** The request attribute with the names that are in the body or in the state, and not in the path. */
     static final String NAMES = AuditFilter.class.getName();
 
     private static final String API = "/v1/";

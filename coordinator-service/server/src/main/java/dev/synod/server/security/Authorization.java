@@ -3,6 +3,8 @@ package dev.synod.server.security;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.service.InvalidRequestException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +18,12 @@ public final class Authorization {
         refusal(caller, operation, name).ifPresent(problem -> {
             throw new InvalidRequestException(problem);
         });
+    }
+
+    /** Throws unless the request's caller has the right to each of these names, which the audit log then shows. */
+    public static void requireEach(HttpServletRequest request, Operation operation, List<String> names) {
+        request.setAttribute(AuditFilter.NAMES, names);
+        names.forEach(name -> require(Caller.of(request), operation, name));
     }
 
     /** Why the caller may not do this to the resource with this name; empty if it may. */

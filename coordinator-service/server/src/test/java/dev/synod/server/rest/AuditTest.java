@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -32,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 class AuditTest {
 
     private static final String SECRET = "shop-secret";
+    private static final String OTHER_SECRET = "till-secret";
     private static final Path FILE = file();
 
     @Autowired
@@ -57,7 +59,8 @@ class AuditTest {
     @DynamicPropertySource
     static void callers(DynamicPropertyRegistry registry) {
         registry.add("synod.security.callers", () -> CallersUnderTest.file(
-                        bearer("shop", SECRET, "sessions:open:shop*,locks:*:shop.*,topics:read:*"))
+                        bearer("shop", SECRET, "sessions:open:shop*,locks:*:shop.*,topics:read:*"),
+                        bearer("till", OTHER_SECRET, "locks:*:till.*"))
                 .toString());
     }
 
@@ -86,6 +89,18 @@ class AuditTest {
         assertThat(line.path("names").toString()).isEqualTo("[\"shop.b\",\"audit\"]");
         assertThat(line.path("allowed").booleanValue()).isFalse();
         assertThat(line.path("caller").asString()).isEqualTo("shop");
+    }
+
+    @Test
+    void namesTheLocksOfAHoldThatTheCallerMayNotRelease() {
+        var locks = "{\"ttl\":\"1m\",\"locks\":[{\"lock\":\"till.a\"},{\"lock\":\"till.b\"}]}";
+        http.send(with(OTHER_SECRET, json(http.to("/v1/holds/of-till"), "PUT", locks))).is(200);
+
+        http.send(with(SECRET, http.to("/v1/holds/of-till").DELETE())).is(403);
+
+        var line = line("/v1/holds/of-till", it -> it.path("method").asString().equals("DELETE"));
+        assertThat(line.path("names").toString()).isEqualTo("[\"till.a\",\"till.b\"]");
+        assertThat(line.path("allowed").booleanValue()).isFalse();
     }
 
     @Test
@@ -123,11 +138,15 @@ class AuditTest {
     }
 
     private static JsonNode line(String path) {
-        Eventually.await("a line for " + path, () -> find(path).isPresent());
-        return find(path).orElseThrow();
+        return line(path, _ -> true);
     }
 
-    private static Optional<JsonNode> find(String path) {
+    private static JsonNode line(String path, Predicate<JsonNode> wanted) {
+        Eventually.await("a line for " + path, () -> find(path, wanted).isPresent());
+        return find(path, wanted).orElseThrow();
+    }
+
+    private static Optional<JsonNode> find(String path, Predicate<JsonNode> wanted) {
         if (!Files.exists(FILE)) {
             return Optional.empty();
         }
@@ -135,6 +154,7 @@ class AuditTest {
             return Files.readAllLines(FILE).stream()
                     .map(JsonMapper.shared()::readTree)
                     .filter(line -> line.path("path").asString().equals(path))
+                    .filter(wanted)
                     .findFirst();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
