@@ -116,12 +116,15 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
 
     private void write(HttpServletRequest request, HttpServletResponse response) {
         int status = response.getStatus();
-        boolean isAllowed = status != HttpServletResponse.SC_UNAUTHORIZED && status != HttpServletResponse.SC_FORBIDDEN;
+        boolean isStranger = knowsCallers && !Caller.hasSent(request);
+        // A malformed path is refused before its credentials are read.
+        boolean isAllowed = isStranger
+                ? status < HttpServletResponse.SC_BAD_REQUEST
+                : status != HttpServletResponse.SC_UNAUTHORIZED && status != HttpServletResponse.SC_FORBIDDEN;
         boolean isRead = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
         if (isAllowed && isRead && !reads) {
             return;
         }
-        boolean isStranger = knowsCallers && !Caller.hasSent(request);
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("time", Instant.now().toString());
         if (!isStranger) {

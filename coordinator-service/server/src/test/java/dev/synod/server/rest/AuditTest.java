@@ -131,6 +131,22 @@ class AuditTest {
     }
 
     @Test
+    void aRequestThatIsRefusedBeforeAuthenticationWasNotAllowed() {
+        http.send(with(SECRET, http.to("/v1/locks/shop.a;b").GET())).is(400);
+
+        assertThat(line("/v1/locks/shop.a;b").path("allowed").booleanValue()).isFalse();
+    }
+
+    @Test
+    void anInvalidRequestOfACallerWithTheRightWasAllowed() {
+        http.send(with(SECRET, json(http.to("/v1/locks/shop.c/holds/h"), "PUT", "{\"tll\":\"1m\"}"))).is(400);
+
+        var line = line("/v1/locks/shop.c/holds/h");
+        assertThat(line.path("caller").asString()).isEqualTo("shop");
+        assertThat(line.path("allowed").booleanValue()).isTrue();
+    }
+
+    @Test
     void namesTheCallerOfARequestThatReachedNoEndpoint() {
         http.send(with(SECRET, http.to("/v1/nothing-here").GET())).is(404);
 
