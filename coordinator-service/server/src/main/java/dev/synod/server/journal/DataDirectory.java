@@ -60,7 +60,9 @@ final class DataDirectory implements Closeable {
     static void found(Path path, Identity identity, JournalOptions options, RestoredState restored) {
         DirectoryClaim directory = new DirectoryClaim(path, options.storage());
         directory.<Boolean>claimed(claim -> {
-            refuseFounded(path, directory.identityFile(identity));
+            Optional<IdentityFile> found = directory.anyIdentityFile(identity);
+            refuseFounded(path, found); // first, because no other id would help then
+            found.ifPresent(interrupted -> directory.refuseOthers(identity, interrupted.identity()));
             IdentityFile identityFile = directory.write(newIdentityFile(identity, IdentityFile.Stage.RESTORING));
             inherit(path, identityFile, options, restored);
             directory.write(identityFile.at(IdentityFile.Stage.FOUNDED));

@@ -59,13 +59,15 @@ record DirectoryClaim(Path path, Storage storage) {
      * Reads the directory's identity file, and checks that it belongs to {@code reader}. Empty if the directory is new.
      */
     Optional<IdentityFile> identityFile(Identity reader) throws IOException {
+        Optional<IdentityFile> found = anyIdentityFile(reader);
+        found.ifPresent(identityFile -> refuseOthers(reader, identityFile.identity()));
+        return found;
+    }
+
+    /** Reads the directory's identity file, also if it belongs to another node. Empty if the directory is new. */
+    Optional<IdentityFile> anyIdentityFile(Identity reader) throws IOException {
         Path file = path.resolve(IDENTITY);
-        if (!storage.exists(file)) {
-            return Optional.empty();
-        }
-        IdentityFile identityFile = IdentityFile.read(content(file), file, reader);
-        refuseOthers(reader, identityFile.identity());
-        return Optional.of(identityFile);
+        return storage.exists(file) ? Optional.of(IdentityFile.read(content(file), file, reader)) : Optional.empty();
     }
 
     /** Writes the identity to a temporary file and renames it when it is durable, so that it is never incomplete. */
@@ -135,7 +137,8 @@ record DirectoryClaim(Path path, Storage storage) {
         }
     }
 
-    private void refuseOthers(Identity reader, Identity owner) {
+    /** Throws unless {@code reader} is the directory's owner. */
+    void refuseOthers(Identity reader, Identity owner) {
         if (!owner.cluster().equals(reader.cluster())) {
             throw new JournalRefusedException(
                     "synod.node.data-dir=" + path + " belongs to cluster '" + owner.cluster()

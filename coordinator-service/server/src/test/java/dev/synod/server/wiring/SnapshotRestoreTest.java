@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotRestoreTest {
 
@@ -30,6 +32,17 @@ class SnapshotRestoreTest {
         var file = directory.resolve("cluster.snapshot");
         Files.write(file, SnapshotCodec.encode(new SnapshotContents(metadata, new CoordinationState())));
         return new Wanted(file, directory.resolve("data"), "fresh", 1, "1=a:7172");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 1", "fresh, 2"})
+    void theDirectoryOfAnotherNodeIsRefusedWithTheOnlyRemedy(String cluster, int node) throws Exception {
+        var first = snapshotOfLevel(FeatureLevel.NEWEST);
+        new SnapshotRestore().restore(first);
+
+        var second = new Wanted(first.file(), first.directory(), cluster, node, node + "=a:7172");
+        assertThatThrownBy(() -> new SnapshotRestore().restore(second))
+                .hasMessageEndingWith("already belongs to node 1. Set --data-dir to an empty or a new directory");
     }
 
     @Test
