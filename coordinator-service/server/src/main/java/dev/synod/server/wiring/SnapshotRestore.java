@@ -15,6 +15,7 @@ import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -50,6 +51,8 @@ public final class SnapshotRestore implements SnapshotTools {
             var raised = contents.raised(through, Configuration.founding(members.texts()));
             found(wanted.directory(), new Identity(wanted.cluster(), node), raised);
             return through.number();
+        } catch (NoSuchFileException missing) {
+            throw new Refusal(wanted.file() + " does not exist. Name a file that synod snapshot has written", missing);
         } catch (IOException unreadable) {
             throw new Refusal(wanted.file() + " cannot be read: " + unreadable, unreadable);
         } catch (InvalidServerSettingException

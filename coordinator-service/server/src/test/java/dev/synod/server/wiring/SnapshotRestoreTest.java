@@ -46,6 +46,14 @@ class SnapshotRestoreTest {
     }
 
     @Test
+    void aMissingFileIsRefusedInWords() {
+        var file = directory.resolve("mistyped.snapshot");
+
+        assertThatThrownBy(() -> new SnapshotRestore().restore(new Wanted(file, directory, "fresh", 1, "1=a:7172")))
+                .hasMessage(file + " does not exist. Name a file that synod snapshot has written");
+    }
+
+    @Test
     void aSnapshotOfAHigherFeatureLevelIsRefusedInWords() throws Exception {
         assertThat(new SnapshotRestore().restore(snapshotOfLevel(FeatureLevel.NEWEST))).isPositive();
 
