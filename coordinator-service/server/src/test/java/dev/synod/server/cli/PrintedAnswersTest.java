@@ -3,6 +3,7 @@ package dev.synod.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.cli.process.ExitCode;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -300,6 +302,15 @@ class PrintedAnswersTest {
         assertThat(instance.run(command.split(" ")).said()).contains("following", "does not see whether the other");
         instance.answers("GET /v1/cluster", AT_A_SIDECAR.replace("\"self\":9", "\"self\":1"));
         assertThat(instance.run(command.split(" ")).said()).contains("following").doesNotContain("does not see");
+    }
+
+    @Test
+    void aSnapshotToADirectoryIsRefusedBeforeAnyRequest(@TempDir Path backups) {
+        var snapshot = instance.run("snapshot", backups.toString());
+
+        assertThat(snapshot.exitCode()).as(snapshot.said()).isEqualTo(1);
+        assertThat(snapshot.said()).contains("is a directory. Name a file, such as " + backups.resolve("synod"));
+        assertThat(instance.requests()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.synod.server.cli.command;
 
-import dev.synod.server.cli.http.Download;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,6 +44,10 @@ public final class SnapshotCommand extends InstanceCommand {
 
     @Override
     public Integer call() throws IOException {
+        if (Files.isDirectory(file)) {
+            var example = file.resolve("synod.snapshot");
+            return failed(ExitCode.FAILED, file + " is a directory. Name a file, such as " + example);
+        }
         var download = instance().download("/v1/cluster/snapshot", WITHIN);
         if (!download.ok()) {
             return failed(ExitCode.REFUSED, download.reply().summary());
@@ -54,7 +57,7 @@ public final class SnapshotCommand extends InstanceCommand {
         }
         try {
             long through = backups.check(download.bytes());
-            write(download);
+            write(file, download.bytes());
             out().println(
                     "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));
             return 0;
@@ -73,12 +76,16 @@ public final class SnapshotCommand extends InstanceCommand {
     }
 
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
-    private void write(Download download) throws IOException {
+    static void write(Path file, byte[] snapshot) throws IOException {
         var beside = file.resolveSibling(file.getFileName() + ".part");
-        Files.write(beside, download.bytes());
-        try (var channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
-            channel.force(true);
+        try {
+            Files.write(beside, snapshot);
+            try (var channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+            Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(beside);
         }
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

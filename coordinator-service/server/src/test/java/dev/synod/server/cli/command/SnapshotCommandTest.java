@@ -1,0 +1,25 @@
+package dev.synod.server.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code synod snapshot} leaves on the disk. */
+class SnapshotCommandTest {
+
+    @Test
+    void aFailedWriteLeavesNoFile(@TempDir Path backups) throws IOException {
+        var inTheWay = Files.createDirectory(backups.resolve("backup"));
+
+        assertThatIOException().isThrownBy(() -> SnapshotCommand.write(inTheWay, new byte[] {1}));
+
+        try (var files = Files.list(backups)) {
+            assertThat(files).containsExactly(inTheWay);
+        }
+    }
+}
