@@ -313,6 +313,16 @@ class PrintedAnswersTest {
         assertThat(instance.requests()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "locks", "members remove 2"})
+    void aVerbThatIsNotAuthenticatedSaysHowToSendAToken(String command) {
+        var refused = "401 {\"type\":\"urn:synod:error:unauthenticated\",\"detail\":\"It needs a token.\"}";
+        instance.answers("GET /", refused).answers("DELETE /", refused);
+
+        assertThat(instance.run(command.split(" ")).said())
+                .contains("It needs a token. Set a valid token in SYNOD_TOKEN, or name its file with --token-file.");
+    }
+
     @Test
     void aTransferWithoutANameTriesTheNextVoterIfOneIsRefused() {
         var answers = new ArrayDeque<>(List.of(

@@ -19,6 +19,8 @@ public record HttpReply(int status, String body) {
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();
 
+    private static final String TOKEN_HINT = " Set a valid token in SYNOD_TOKEN, or name its file with --token-file.";
+
     public boolean ok() {
         return status >= 200 && status < 300;
     }
@@ -79,6 +81,7 @@ public record HttpReply(int status, String body) {
      */
     public String summary() {
         var detail = problem().isPresent() ? json().path("detail").asString("") : "";
-        return status + problem().map(name -> " " + name).orElse("") + (detail.isEmpty() ? "" : ": " + detail);
+        var hint = problem().equals(Optional.of("unauthenticated")) ? TOKEN_HINT : "";
+        return status + problem().map(name -> " " + name).orElse("") + (detail.isEmpty() ? "" : ": " + detail) + hint;
     }
 }
