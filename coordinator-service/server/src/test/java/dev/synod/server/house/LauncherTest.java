@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher in a checkout where nothing is built, with a Maven and a Java that only say what they were asked. */
 @Timeout(60)
@@ -50,6 +52,25 @@ class LauncherTest {
         assertThat(help.code()).isZero();
         assertThat(help.said()).contains("./synod demo", "./synod build", "SYNOD_JAVA");
         assertThat(synod("version").said().strip()).matches("synod [0-9]+\\.[0-9]+\\.[0-9]+");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"install --help, install", "build -h, build", "image --help, image", "help install, install"})
+    void explainsItsOwnVerbsWithoutRunningThem(String line, String verb) throws IOException, InterruptedException {
+        tool("mvn", "#!/bin/sh\nexit 1\n");
+
+        var help = synod(line.split(" "));
+
+        assertThat(help.code()).as(help.said()).isZero();
+        assertThat(help.said().lines()).singleElement().asString().startsWith("  ./synod " + verb + " ");
+    }
+
+    @Test
+    void asksAVerbForItsHelp() throws IOException, InterruptedException {
+        var target = Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
+        Files.createFile(target.resolve("synod-server-0.1.0.jar"));
+
+        assertThat(synod("help", "locks").said().strip()).endsWith("synod-server-0.1.0.jar locks --help");
     }
 
     @Test
