@@ -3,6 +3,7 @@ package dev.synod.spring.boot;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.annotation.Order;
 
 /** Explain why an application does not start because of Synod, and what to change. */
 final class StartupFailureAnalyzers {
@@ -32,7 +33,8 @@ final class StartupFailureAnalyzers {
         }
     }
 
-    /** For invalid settings. */
+    /** For invalid settings. It comes before Spring Boot's analyzer of failed bindings, which drops the remedy. */
+    @Order(0)
     static final class OfSettings extends AbstractFailureAnalyzer<InvalidSettingException> {
 
         @Override
