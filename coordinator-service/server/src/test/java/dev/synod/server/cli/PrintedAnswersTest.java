@@ -319,7 +319,10 @@ class PrintedAnswersTest {
         var refused = "401 {\"type\":\"urn:synod:error:unauthenticated\",\"detail\":\"It needs a token.\"}";
         instance.answers("GET /", refused).answers("DELETE /", refused);
 
-        assertThat(instance.run(command.split(" ")).said())
+        var run = instance.run(command.split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(77);
+        assertThat(run.said())
                 .contains("It needs a token. Set a valid token in SYNOD_TOKEN, or name its file with --token-file.");
     }
 

@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
         exitCodeList = {
             " 0:the instance is ready, or hears a president if its readiness is on another port",
             " 1:the instance is not ready",
-            "69:the instance does not answer"
+            "69:the instance does not answer",
+            "77:the instance refused the credentials"
         })
 public final class StatusCommand extends PrintingCommand {
 
@@ -37,6 +38,9 @@ public final class StatusCommand extends PrintingCommand {
     public Integer call() throws IOException {
         var instance = instance();
         var cluster = instance.get("/v1/cluster", WITHIN);
+        if (cluster.problem().isPresent() && (cluster.status() == 401 || cluster.status() == 403)) {
+            return failed(ExitCode.REFUSED, cluster.summary());
+        }
         if (!cluster.ok()) {
             throw new IOException(instance.url() + " answered " + cluster.summary());
         }
