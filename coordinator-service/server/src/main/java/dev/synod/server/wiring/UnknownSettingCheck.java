@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
@@ -44,6 +45,21 @@ final class UnknownSettingCheck {
                                 .map(name -> "Did you mean " + name + "?" + hint(written, source))
                                 .orElse("Remove it. The settings are " + String.join(", ", names)));
             });
+            if (source instanceof CommandLinePropertySource<?> arguments) {
+                Stream.of(arguments.getPropertyNames()).forEach(this::refuseShortened);
+            }
+        }
+    }
+
+    /** Other verbs have options such as {@code --data-dir}. Here it would leave the data in another directory. */
+    private void refuseShortened(String option) {
+        var meant = Stream.concat(Stream.of("server.port", "server.address"), names.stream())
+                .filter(name -> name.endsWith("." + option))
+                .map(name -> "--" + name)
+                .toList();
+        if (!meant.isEmpty()) {
+            throw new InvalidServerSettingException(
+                    "--" + option + " is not a setting. Did you mean " + String.join(" or ", meant) + "?");
         }
     }
 

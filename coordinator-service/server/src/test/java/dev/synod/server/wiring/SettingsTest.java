@@ -17,9 +17,11 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -273,6 +275,16 @@ class SettingsTest {
             assertThatThrownBy(() -> plan("pod", settings.split(" ")))
                     .isInstanceOf(InvalidServerSettingException.class)
                     .hasMessage(sentence);
+        }
+
+        @ParameterizedTest
+        @CsvSource({"port, --server.port or --synod.peer.port", "node.data-dir, --synod.node.data-dir"})
+        void thatIsShortenedOnTheCommandLineIsNotPassedOver(String option, String meant) {
+            var environment = new StandardEnvironment();
+            environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource("--" + option + "=1"));
+
+            assertThatThrownBy(() -> SettingsReader.read(environment, "pod"))
+                    .hasMessage("--" + option + " is not a setting. Did you mean " + meant + "?");
         }
 
         @Test
