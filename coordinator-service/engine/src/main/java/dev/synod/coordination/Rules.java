@@ -23,6 +23,9 @@ public enum Rules {
     /** The state counts all that clients can make large: see {@link Counting#COMPLETE}. */
     COUNTS_ALL,
 
+    /** Old events also make room if that needs the memory of their ended publishers, which goes with them. */
+    ROOM_FROM_PUBLISHERS,
+
     /** A hold that shares its lock keeps the context of its grant, also when other holders release the lock. */
     FIXED_CONTEXTS;
 

@@ -31,7 +31,10 @@ public final class FeatureLevel {
     /** From this level on, a president records its wall-clock time for the events about presidents and members. */
     public static final int DATED_CHANGES = 7;
 
-    /** From this level on, the context of a hold that shares its lock does not change while it is held. */
+    /**
+     * From this level on, the context of a hold that shares its lock does not change while it is held. And old events
+     * also make room if that needs the memory of their ended publishers.
+     */
     public static final int FIXED_CONTEXTS = 7;
 
     /** The highest level that this release supports. */

@@ -48,6 +48,8 @@ public final class ProcessTable {
     private long floor;
     /** The largest Lamport time of all stamps so far, and of all contexts that sessions have learned. */
     private long highest;
+    /** How many publishers have ended, and are stored only for their events. */
+    private int endedPublishers;
 
     /** A vector with only the component of {@code synod}, for the stamps of the cluster's own events. */
     private VectorClock synod = VectorClock.EMPTY;
@@ -73,6 +75,11 @@ public final class ProcessTable {
     /** Returns about how many bytes the processes take, without their events. */
     public long bytes() {
         return PUBLISHER * publishers.size();
+    }
+
+    /** Returns the part of {@link #bytes} that ended processes take. Each is removed with its last event. */
+    long bytesOfEnded() {
+        return PUBLISHER * endedPublishers;
     }
 
     /** Returns the context without processes that are retired or have never published. */
@@ -275,13 +282,19 @@ public final class ProcessTable {
     public void ended(String process) {
         PublisherEntry publisher = publishers.get(process);
         if (publisher != null) {
-            publisher.end();
+            end(publisher);
             retire(publisher);
         }
     }
 
+    private void end(PublisherEntry publisher) {
+        endedPublishers += publisher.hasEnded() ? 0 : 1;
+        publisher.end();
+    }
+
     private void retire(PublisherEntry publisher) {
         if (publisher.isToRetire()) {
+            endedPublishers--;
             publishers.remove(publisher.process());
             floor = Math.max(floor, publisher.newestLamport());
         }
@@ -308,7 +321,7 @@ public final class ProcessTable {
                 throw Reader.malformed("process " + publisher.process() + " twice, or its end is not 0 or 1");
             }
             if (ended == 1) {
-                publisher.end();
+                end(publisher);
             }
         }
         long changes = Optional.ofNullable(publishers.get(EventId.SYNOD)).map(PublisherEntry::published).orElse(0L);

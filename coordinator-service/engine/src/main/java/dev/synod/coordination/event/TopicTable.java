@@ -284,8 +284,9 @@ public final class TopicTable {
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */
     private void trimOldest(long bytes, int looks) {
         boolean hasArchive = archived.isPresent();
-        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes())) {
-            return; // other things take the memory, even if the old events keep all the names
+        long publishers = meter.rules().includes(Rules.ROOM_FROM_PUBLISHERS) ? processes.bytesOfEnded() : 0;
+        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes() - publishers)) {
+            return; // other things take the memory, even if the old events keep all the names and ended publishers
         }
         for (int look = 0; look < looks && mayTrim > 0 && meter.isFullForEvents(bytes); look++) {
             meter.work(1);

@@ -7,6 +7,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.name.CandidateName;
@@ -202,6 +203,37 @@ class MemoryTest {
             assertThat(say(publish(session, ORDERS, 10_000))).isInstanceOf(Outcome.Published.class);
         }
         assertThat(state.topics().seen(ORDERS).events()).as("the silent topics keep only one each").isGreaterThan(80);
+        state.check();
+    }
+
+    /** Their memory counted as that of other things. So all events were refused, and no old one was ever removed. */
+    @Test
+    void endedPublishersMakeRoomWithTheirEvents() {
+        SessionId session = open("p");
+        say(new Command.SetMemoryLimit(4 << 20));
+        for (int i = 0; i < 3_000; i++) {
+            SessionId once = open("job");
+            say(publish(once, 1));
+            say(new Command.CloseSession(once));
+        }
+        long before = state.memory().used();
+        for (int i = 0; state.memory().used() - before < 1_100_000; i++) {
+            open("idle" + i);
+        }
+        var publish = publish(session, new TopicName("mails"), 1);
+        isFull(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.COUNTS_ALL).outcome());
+        var copy = CoordinationState.read(ByteBuffer.wrap(state.write()));
+
+        for (int i = 0; i < 10; i++) {
+            for (var each : List.of(state, copy)) {
+                assertThat(each.apply(new Position(slot + 1), Instant.EPOCH, publish).outcome())
+                        .isInstanceOf(Outcome.Published.class);
+            }
+            slot++;
+        }
+
+        assertThat(state.memory().used()).isLessThanOrEqualTo(state.memory().limitOfEvents());
+        assertThat(new Likeness().differences(copy, state)).isEmpty();
         state.check();
     }
 
