@@ -13,6 +13,9 @@ import java.util.ArrayDeque;
  * Delivers chosen decrees in slot order, without gaps, as far as this node's release can read them.
  *
  * <p>Between {@link #pause} and {@link #resume}, it delivers nothing. Then other threads can read the state.
+ *
+ * <p>One turn delivers only for a limited time, and leaves the rest to the next turns. All nodes apply the same
+ * decrees at once. If none sent or answered heartbeats meanwhile, the president would lose its quorum.
  */
 final class DecreeDelivery {
 
@@ -24,6 +27,10 @@ final class DecreeDelivery {
     private Slot delivered = Slot.ZERO;
     private Ballot opened = Ballot.ZERO;
     private int pauses;
+    /** How long this turn may still deliver. Before the first turn there is no limit. */
+    private long nanosLeft = Long.MAX_VALUE;
+
+    private boolean isBehind;
 
     DecreeDelivery(
             ConsensusDriver.Listener listener, VotingRight right, NodeClock clock, CommandTimings timings) {
@@ -35,15 +42,31 @@ final class DecreeDelivery {
 
     void add(Deliver chosen) {
         waiting.add(chosen);
+        isBehind |= nanosLeft <= 0;
+    }
+
+    /** Lets a new turn deliver for so many nanoseconds. */
+    void beginTurn(long nanos) {
+        nanosLeft = nanos;
     }
 
     /** Whether decrees can be delivered now. */
     boolean isDue() {
-        return !waiting.isEmpty() && !isPaused();
+        return !waiting.isEmpty() && mayGoOn();
     }
 
+    private boolean mayGoOn() {
+        return pauses == 0 && nanosLeft > 0;
+    }
+
+    /** Whether chosen decrees may remain undelivered in this turn. */
     boolean isPaused() {
-        return pauses > 0;
+        return pauses > 0 || isBehind;
+    }
+
+    /** Whether a turn had no time for all chosen decrees, and the next one can go on with them. */
+    boolean isBehind() {
+        return isBehind && pauses == 0;
     }
 
     void pause() {
@@ -72,21 +95,23 @@ final class DecreeDelivery {
         opened = snapshot.opened();
     }
 
-    /** Delivers what waits, until a listener pauses it. */
+    /** Delivers what waits, until a listener pauses it or the turn's time is over. */
     void deliver() {
         if (isDue()) {
             timings.beginApplying(clock.nanos());
             deliverInOrder();
+            isBehind = !waiting.isEmpty() && nanosLeft <= 0;
             timings.endApplying(clock.nanos());
         }
     }
 
     private void deliverInOrder() {
+        long end = clock.nanos() + nanosLeft; // may overflow: only the difference counts
         while (isDue()) {
             var next = waiting.remove();
             var decrees = next.decrees();
             int done = 0;
-            while (done < decrees.size() && !isPaused()) {
+            while (done < decrees.size() && mayGoOn()) {
                 var slot = next.first().plus(done);
                 if (!right.mayApply(slot)) {
                     waiting.clear(); // a newer release on this disk delivers them after its start
@@ -94,6 +119,7 @@ final class DecreeDelivery {
                 }
                 deliver(slot, decrees.get(done));
                 done++;
+                nanosLeft = end - clock.nanos();
             }
             if (done < decrees.size()) {
                 waiting.addFirst(new Deliver(next.first().plus(done), decrees.subList(done, decrees.size())));

@@ -53,6 +53,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private Optional<CommandBatches> proposals = Optional.empty();
     private Slot announced = Slot.ZERO;
     private long now;
+    private long busySince;
     private long nextHeartbeat;
     private boolean isCaughtUp;
 
@@ -63,6 +64,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         life = ports.random().below(Long.MAX_VALUE);
         heartbeat = settings.heartbeat().toNanos();
         now = ports.clock().nanos();
+        busySince = now;
         nextHeartbeat = now;
         timings = new LoopTimings(now);
         commands = new PendingCommands(settings, ports.transport(), timeouts, counters, life, this::isThrottled);
@@ -81,13 +83,15 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     void beginTurn() {
         long last = now;
         now = ports.clock().nanos();
-        long pause = now - last - consensus.patience().forDisk(now);
+        long pause = Math.min(now - last, now - busySince - consensus.patience().forDisk(now));
+        busySince = consensus.delivery().isBehind() ? busySince : now; // turns that only deliver count as one pause
         if (pause > 0) {
             // No session could be renewed meanwhile. One patience counts, or nothing would end if every turn is slow.
             expirations.excludePause(pause);
         }
         counters.commands().beginTurn(now, ports.clock().wall());
         consensus.beginTurn(now);
+        consensus.delivery().beginTurn(heartbeat);
         commands.useLevel(consensus.governing().level());
         clients.beginTurn(now, maintenance.obstacle(), maintenance.whyNotApplying());
     }

@@ -256,7 +256,12 @@ final class Table {
     }
 
     private void standStill(NodeId node) {
-        busyUntil.put(node, now(node) + syncTakes.getOrDefault(node, Duration.ZERO).toNanos());
+        keepBusy(node, syncTakes.getOrDefault(node, Duration.ZERO));
+    }
+
+    /** What the node is doing takes so much longer. */
+    void keepBusy(NodeId node, Duration time) {
+        busyUntil.put(node, now(node) + time.toNanos());
     }
 
     private long now(NodeId node) {
