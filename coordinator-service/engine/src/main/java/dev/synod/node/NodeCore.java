@@ -108,7 +108,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             forwardOrPropose();
             consensus.persistThenSpeak(maintenance.willCompact());
             answerConfirmed();
-        } while (hasProposals() && ports.clock().nanos() - now < heartbeat); // timers must run, also if slow
+        } while (hasWork() && ports.clock().nanos() - now < heartbeat); // even with a slow disk, timers must run
         consensus.endTurn();
         maintenance.endTurn();
         state.endTurn();
@@ -122,11 +122,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     long dueNanos() {
-        return hasProposals() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
+        return hasWork() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
     }
 
-    private boolean hasProposals() {
-        return canPropose() || maintenance.changes().isDue();
+    private boolean hasWork() {
+        return canPropose() || maintenance.changes().isDue() || consensus.delivery().isBehind();
     }
 
     private void heartbeatDue() {
