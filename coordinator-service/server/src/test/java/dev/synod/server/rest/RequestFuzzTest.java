@@ -49,7 +49,7 @@ final class RequestFuzzTest extends FuzzTarget {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
-    private static final String SESSION = "mine@2";
+    private static final String SESSION = "mine@3";
 
     @Autowired
     private WebApplicationContext context;
@@ -69,15 +69,15 @@ final class RequestFuzzTest extends FuzzTarget {
         var seeds = new TreeMap<String, byte[]>();
         for (var request : List.of(
                 "POST /v1/sessions|{'process':'a','ttl':'5s','metadata':{'zone':'b'}}",
-                "POST /v1/sessions/mine@2/keep-alive|{}",
-                "PUT /v1/locks/a/holds/b|{'session':'mine@2','mode':'permit','permits':3,'lockDelay':'1s'}",
+                "POST /v1/sessions/mine@3/keep-alive|{}",
+                "PUT /v1/locks/a/holds/b|{'session':'mine@3','mode':'permit','permits':3,'lockDelay':'1s'}",
                 "PUT /v1/locks/a/holds/b|{'ttl':'5s','process':'p','queue':true}",
-                "PUT /v1/holds/b|{'session':'mine@2','locks':[{'lock':'a'},{'lock':'b','mode':'shared'}]}",
-                "PUT /v1/elections/e/candidates/c|{'session':'mine@2','value':'v','priority':-1}",
+                "PUT /v1/holds/b|{'session':'mine@3','locks':[{'lock':'a'},{'lock':'b','mode':'shared'}]}",
+                "PUT /v1/elections/e/candidates/c|{'session':'mine@3','value':'v','priority':-1}",
                 "PUT /v1/topics/t/consumers/c|{'sequence':0}",
-                "POST /v1/topics/t/events|{'session':'mine@2','type':'a','key':'k','data':{'x':[1.50,null,'\u00e4']},"
+                "POST /v1/topics/t/events|{'session':'mine@3','type':'a','key':'k','data':{'x':[1.50,null,'\u00e4']},"
                         + "'causes':[]}",
-                "POST /v1/topics/t/events|[{'session':'mine@2','type':'a','data':'text'}]",
+                "POST /v1/topics/t/events|[{'session':'mine@3','type':'a','data':'text'}]",
                 "POST /v1/stamps/compare|{'a':{'process':'p@1','lamport':1,'vector':{'p@1':1}},"
                         + "'b':{'process':'p@1','lamport':2,'vector':{'p@1':2}}}",
                 "GET /v1/locks?prefix=a&limit=10&consistency=local|",
