@@ -122,11 +122,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     long dueNanos() {
-        return hasWork() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
+        return hasWork() || consensus.delivery().isBehind() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
     }
 
     private boolean hasWork() {
-        return canPropose() || maintenance.changes().isDue() || consensus.delivery().isBehind();
+        return canPropose() || maintenance.changes().isDue();
     }
 
     private void heartbeatDue() {
