@@ -85,10 +85,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         now = ports.clock().nanos();
         long pause = Math.min(now - last, now - busySince - consensus.patience().forDisk(now));
         busySince = consensus.delivery().isBehind() ? busySince : now; // turns that only deliver count as one pause
-        if (pause > 0) {
-            // No session could be renewed meanwhile. One patience counts, or nothing would end if every turn is slow.
-            expirations.excludePause(pause);
-        }
+        // No session could be renewed meanwhile. One patience counts, or nothing would end if every turn is slow.
+        expirations.excludePause(Math.max(0, pause));
         counters.commands().beginTurn(now, ports.clock().wall());
         consensus.beginTurn(now);
         consensus.delivery().beginTurn(heartbeat);
@@ -212,6 +210,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     private void proposeWaiting() {
         while (canPropose()) {
+            busySince = now; // each batch is a pause of its own, or nothing would end under steady load
             int room = Math.min(settings.limits().batch(), consensus.freeSlots());
             var batch = proposals.orElseThrow().next(room, maintenance.room().admitted(), now);
             if (!batch.isEmpty()) {

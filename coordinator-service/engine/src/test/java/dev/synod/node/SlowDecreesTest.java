@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ class SlowDecreesTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(10);
     private static final Duration EACH = Duration.ofMillis(20);
+    private static final Command CLOSE = new Command.CloseSession(SessionId.parse("nobody@1"));
 
     private final Table table = new Table(3);
     private final SessionId session = table.openSession(Duration.ofSeconds(1));
@@ -22,9 +24,8 @@ class SlowDecreesTest {
     /** The president answers while it applies a decree. So the answer can let the time pass that this takes. */
     private CompletableFuture<Void> submitThreeSecondsOfWork() {
         var self = president.status().self();
-        var close = new Command.CloseSession(SessionId.parse("nobody@1"));
         return CompletableFuture.allOf(
-                Stream.generate(() -> president.submit(close, WITHIN).thenRun(() -> table.keepBusy(self, EACH)))
+                Stream.generate(() -> president.submit(CLOSE, WITHIN).thenRun(() -> table.keepBusy(self, EACH)))
                         .limit(150)
                         .toArray(CompletableFuture<?>[]::new));
     }
@@ -54,5 +55,27 @@ class SlowDecreesTest {
 
         table.advance(Duration.ofSeconds(2));
         assertThat(isOpen()).isFalse();
+    }
+
+    /** A single node chooses its next decrees in the turn that applies the last ones, so it is always behind. */
+    @Test
+    void aSessionEndsUnderSteadyLoad() {
+        var alone = new Table(1);
+        var dead = alone.openSession(Duration.ofSeconds(2));
+        for (int client = 0; client < 110; client++) {
+            submitAgainAndAgain(alone);
+        }
+
+        alone.advance(Duration.ofSeconds(3));
+
+        var found = alone.wait(alone.node(1).readLocally(state -> state.session(dead).isPresent()));
+        assertThat(found).isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value()).isEqualTo(false));
+    }
+
+    private static void submitAgainAndAgain(Table alone) {
+        var unused = alone.node(1).submit(CLOSE, WITHIN).thenRun(() -> {
+            alone.keepBusy(new NodeId(1), Duration.ofMillis(2));
+            submitAgainAndAgain(alone);
+        });
     }
 }
