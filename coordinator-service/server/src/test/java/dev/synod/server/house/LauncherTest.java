@@ -66,6 +66,11 @@ class LauncherTest {
     }
 
     @Test
+    void doesNotPrepareIfAskedForHelp() throws IOException, InterruptedException {
+        assertThat(synod("help", "prepare").said()).isEqualTo(synod("help").said());
+    }
+
+    @Test
     void asksAVerbForItsHelp() throws IOException, InterruptedException {
         var target = Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
         Files.createFile(target.resolve("synod-server-0.1.0.jar"));
