@@ -36,9 +36,12 @@ final class Handshake {
     /** A reason, and the sentence that both nodes log. */
     record Refusal(Reason reason, String sentence) {}
 
+    /** {@link KnownDisks}, with numbers as in a greeting. */
+    private record Disks(Map<Integer, Long> latest, Map<Integer, Long> all) {}
+
     private final TransportSettings settings;
     private volatile long founding;
-    private volatile KnownDisks disks = KnownDisks.NONE;
+    private volatile Disks disks = new Disks(Map.of(), Map.of());
     private volatile int level;
 
     Handshake(TransportSettings settings) {
@@ -53,7 +56,7 @@ final class Handshake {
 
     /** Sets the disks of this cluster's voters. */
     void setDisks(KnownDisks known) {
-        disks = known;
+        disks = new Disks(numbers(known.latest()), numbers(known.all()));
     }
 
     private static Map<Integer, Long> numbers(Map<NodeId, DiskId> disks) {
@@ -81,7 +84,7 @@ final class Handshake {
                         .setTo(peer.number())
                         .setRole(role())
                         .setFounding(founding)
-                        .putAllDisks(numbers(disks.latest()))
+                        .putAllDisks(disks.latest())
                         .setRelease(Wire.Release.newBuilder()
                                 .setName(settings.release().name())
                                 .setLevel(settings.release().level()))
@@ -105,8 +108,7 @@ final class Handshake {
         if (greeting.getVersion() != VERSION) {
             return refused(Reason.OTHER_VERSION, sender + " uses version "
                     + Integer.toUnsignedString(greeting.getVersion()) + " of the peer protocol, but node "
-                            + "" + settings.self()
-                    + " uses version " + VERSION + ". Run the same release of Synod on both");
+                    + settings.self() + " uses version " + VERSION + ". Run the same release of Synod on both");
         }
         if (!greeting.getCluster().equals(settings.cluster())) {
             return refused(Reason.OTHER_CLUSTER, sender + " belongs to cluster \"" + printable(greeting.getCluster())
@@ -115,9 +117,8 @@ final class Handshake {
                     + "synod.cluster.members");
         }
         if (greeting.getFrom() == settings.self().number()) {
-            return refused(Reason.MY_OWN_ID, sender + " connected to itself or to a node with the same id. Give "
-                    + "each node its own"
-                    + " synod.node.id and its own address in synod.cluster.members");
+            return refused(Reason.MY_OWN_ID, sender + " connected to itself or to a node with the same id. Give"
+                    + " each node its own synod.node.id and its own address in synod.cluster.members");
         }
         if (isToReplacedNode(greeting)) {
             return refused(Reason.REPLACED_RECEIVER, "node " + settings.self() + " has this address now");
@@ -136,7 +137,7 @@ final class Handshake {
     /** Refuses the sender if it belongs to another cluster than this node, as far as both know their clusters. */
     Optional<Refusal> otherFounding(Wire.Greeting greeting) {
         boolean hasOtherRecord = greeting.getFounding() != founding && greeting.getFounding() != 0 && founding != 0;
-        var known = numbers(disks.all());
+        var known = disks.all();
         boolean knowsOtherDisk = known.entrySet().stream()
                 .anyMatch(voter -> greeting.getDisksOrDefault(voter.getKey(), voter.getValue()) != voter.getValue());
         if (!hasOtherRecord && !knowsOtherDisk) {
