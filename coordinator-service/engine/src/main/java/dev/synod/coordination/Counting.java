@@ -28,20 +28,6 @@ public enum Counting {
         return version;
     }
 
-    /**
-     * Returns how a written state counts that begins with this byte.
-     *
-     * @throws IllegalArgumentException if no written state begins with it
-     */
-    public static Counting ofVersion(int version) {
-        for (Counting counting : values()) {
-            if (counting.version == version) {
-                return counting;
-            }
-        }
-        throw new IllegalArgumentException("a state of version " + version + "; known are 1 to 3");
-    }
-
     /** Returns about how many bytes a text takes. */
     public long sizeOf(String text) {
         long onHeap = text.length();

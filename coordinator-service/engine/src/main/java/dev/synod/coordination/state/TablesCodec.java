@@ -17,8 +17,16 @@ record TablesCodec(
         return locks.contexts().isEmpty() ? sessions.meter().counting().version() : WITH_CONTEXTS;
     }
 
+    /**
+     * Returns how a written state counts that begins with this byte.
+     *
+     * @throws IllegalArgumentException if no written state begins with it
+     */
     static Counting counting(int version) {
-        return version == WITH_CONTEXTS ? Counting.COMPLETE : Counting.ofVersion(version);
+        if (version < Counting.PARTIAL.version() || version > WITH_CONTEXTS) {
+            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_CONTEXTS);
+        }
+        return version == Counting.PARTIAL.version() ? Counting.PARTIAL : Counting.COMPLETE;
     }
 
     void write(Writer out, Instant wall) {
