@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -278,14 +279,10 @@ final class Expirations {
         return counting && (recorded || (run != null && run.ending));
     }
 
-    /** Returns everything whose time is over, each only once, unless {@link #retryAfter} is called for it. */
-    List<Map.Entry<Expiring, Command>> takeExpired(long now) {
-        var out = new ArrayList<Map.Entry<Expiring, Command>>();
-        if (recorded) {
-            return out;
-        }
+    /** Returns what has expired first. Each is returned only once, unless {@link #retryAfter} is called for it. */
+    Optional<Map.Entry<Expiring, Command>> takeExpired(long now) {
         long counted = now - stalled;
-        while (!queue.isEmpty() && queue.element().deadline() - counted <= 0) {
+        while (!recorded && !queue.isEmpty() && queue.element().deadline() - counted <= 0) {
             var due = queue.remove();
             var run = running.get(due.expiring());
             if (run == null || run.ending || due.deadline() - run.deadline > 0) {
@@ -295,10 +292,10 @@ final class Expirations {
                 queue.add(new Due(run.deadline, due.expiring())); // renewed in the meantime
             } else {
                 run.ending = true;
-                out.add(Map.entry(due.expiring(), run.end));
+                return Optional.of(Map.entry(due.expiring(), run.end));
             }
         }
-        return out;
+        return Optional.empty();
     }
 
     /** Lets {@link #takeExpired} return this again after {@code nanos}, because its end could not be proposed. */

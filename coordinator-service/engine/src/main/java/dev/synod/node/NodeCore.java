@@ -1,7 +1,7 @@
 package dev.synod.node;
 
 import dev.synod.coordination.Command;
-import dev.synod.coordination.Outcome;
+import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.PeerMessage.AskPosition;
 import dev.synod.node.PeerMessage.Consensus;
@@ -46,6 +46,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private final AppliedState state;
     private final ClientRequests clients;
     private final Expirations expirations = new Expirations();
+    private final ExpiryProposer expiries;
     private final ReadPositionQueue readPositions = new ReadPositionQueue();
     private final PresidencyTransfer transfer;
     private final LoopTimings timings;
@@ -72,6 +73,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         reads = new PendingReads(ports.transport(), life, consensus.votingRight()::confirmation);
         transfer = new PresidencyTransfer(consensus, expirations);
         state = new AppliedState(consensus.delivery()::last);
+        expiries = new ExpiryProposer(expirations, commands, state, ports.clock(), heartbeat);
         clients = new ClientRequests(settings, timeouts, commands, reads, state, expirations, consensus::isAlone);
         var loop = new ClusterMaintenance.Loop(this, state, commands, life, now, later);
         maintenance = new ClusterMaintenance(settings, ports, consensus, loop);
@@ -137,25 +139,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         if (consensus.isPresiding() && transfer.isWanted()) {
             consensus.handOver(transfer.successor());
         }
-        for (var end : expirations.takeExpired(now)) {
-            propose(end.getKey(), end.getValue());
-        }
+        expiries.heartbeatDue(now);
         resendOverdue();
-    }
-
-    /** Proposes the end of something whose time is over. */
-    private void propose(Expirations.Expiring expiring, Command end) {
-        var outcome = new CompletableFuture<Answer<Outcome>>();
-        commands.submitOwn(end, ports.clock().wall(), now, outcome);
-        var unused = outcome.thenAccept(answer -> {
-            // If the outcome is unknown, the end may still be chosen in this presidency. Until it is known, no renewal
-            // is answered.
-            if (answer instanceof Answer.NoQuorum || answer instanceof Answer.Overloaded) {
-                expirations.retryAfter(expiring, now, heartbeat);
-            } else if (answer instanceof Answer.Done && end instanceof Command.ExpireSession) {
-                counters.expiries().add(1);
-            }
-        });
     }
 
     // ---- to the president
@@ -352,6 +337,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         applied.changes().forEach(change -> expirations.onChange(change, now));
         if (envelope.command() instanceof Command.LiftDelay lifted) {
             expirations.delayLifted(lifted.lock(), lifted.since());
+        } else if (envelope.command() instanceof Command.ExpireSession(var session)
+                && commands.isOwn(envelope.id())
+                && applied.changes().contains(new StateChange.SessionOver(session))) {
+            counters.expiries().add(1);
         }
         commands.applied(envelope.id(), applied, position);
         detours.applied(envelope.id());

@@ -279,9 +279,14 @@ final class PendingCommands {
         }
     }
 
+    /** Whether the request began in this run of this node. */
+    boolean isOwn(RequestId id) {
+        return id.life() == life && id.origin().equals(settings.self());
+    }
+
     /** Answers the client of an applied command, if it is this node's client. */
     void applied(RequestId id, ApplyResult result, Position position) {
-        if (id.life() == life && id.origin().equals(settings.self())) {
+        if (isOwn(id)) {
             counters.changed(result); // here, so that only one node of the cluster counts it
             var request = remove(id.number());
             if (request != null) {
@@ -299,7 +304,7 @@ final class PendingCommands {
 
     /** Answers a chosen command that changed nothing, because it needs a higher feature level. */
     void notUpgraded(RequestId id) {
-        if (id.life() == life && id.origin().equals(settings.self())) {
+        if (isOwn(id)) {
             Optional.ofNullable(remove(id.number()))
                     .ifPresent(request -> request.answer.complete(new Answer.NotUpgraded<>()));
         }

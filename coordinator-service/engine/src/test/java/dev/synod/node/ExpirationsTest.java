@@ -9,7 +9,9 @@ import dev.synod.coordination.name.SessionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Does the president's count forget what has ended, and nothing else? */
@@ -34,7 +36,9 @@ class ExpirationsTest {
         }
 
         assertThat(expirations.deadlines()).isLessThan(2_000);
-        assertThat(expirations.takeExpired(TTL.toNanos() + 100_000)).as("those that live on are ended in time")
+        long late = TTL.toNanos() + 100_000;
+        assertThat(Stream.generate(() -> expirations.takeExpired(late)).takeWhile(Optional::isPresent))
+                .as("those that live on are ended in time")
                 .hasSize(100);
     }
 

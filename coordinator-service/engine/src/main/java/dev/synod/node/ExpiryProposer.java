@@ -1,0 +1,58 @@
+package dev.synod.node;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.Outcome;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Proposes the ends of what has expired on the president's clock, oldest first and a few at a time.
+ *
+ * <p>A keep-alive is answered only when all decrees before it are applied. If many large sessions ended at once, living
+ * clients would get no answer for seconds, and give up their sessions too.
+ */
+final class ExpiryProposer {
+
+    /** No more ends are proposed while so many sessions, holds and candidacies wait for theirs to be applied. */
+    private static final int MOST_ENDING = 1_000;
+
+    private final Expirations expirations;
+    private final PendingCommands commands;
+    private final AppliedState state;
+    private final NodeClock clock;
+    private final long heartbeat;
+    private int ending;
+
+    ExpiryProposer(
+            Expirations expirations, PendingCommands commands, AppliedState state, NodeClock clock, long heartbeat) {
+        this.expirations = expirations;
+        this.commands = commands;
+        this.state = state;
+        this.clock = clock;
+        this.heartbeat = heartbeat;
+    }
+
+    void heartbeatDue(long now) {
+        while (ending < MOST_ENDING) {
+            var next = expirations.takeExpired(now);
+            if (next.isEmpty()) {
+                return;
+            }
+            propose(next.get().getKey(), next.get().getValue(), now);
+        }
+    }
+
+    private void propose(Expirations.Expiring expiring, Command end, long now) {
+        int size = 1 + (end instanceof Command.ExpireSession(var session) ? state.whole().ownedBy(session) : 0);
+        ending += size;
+        var outcome = new CompletableFuture<Answer<Outcome>>();
+        commands.submitOwn(end, clock.wall(), now, outcome);
+        var unused = outcome.thenAccept(answer -> {
+            ending -= size;
+            // If the outcome is unknown, the end may still be chosen in this presidency. Until it is known, no renewal
+            // is answered.
+            if (answer instanceof Answer.NoQuorum || answer instanceof Answer.Overloaded) {
+                expirations.retryAfter(expiring, clock.nanos(), heartbeat);
+            }
+        });
+    }
+}

@@ -1,0 +1,93 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.LockMode;
+import dev.synod.coordination.name.AttemptId;
+import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.paxos.Message;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Do the ends of many sessions leave time for those that live on? */
+class ExpiryProposerTest {
+
+    private static final Duration TTL = Duration.ofSeconds(2);
+    private static final Duration WITHIN = Duration.ofSeconds(10);
+
+    private final Table table = new Table(3);
+    private final Node president;
+
+    ExpiryProposerTest() {
+        table.openSession(); // waits for the election
+        president = table.president();
+    }
+
+    private void acquire(SessionId session, int holds) {
+        table.wait(CompletableFuture.allOf(IntStream.range(0, holds)
+                .mapToObj(number -> new Command.Acquire(
+                        new LockName(session.opened().number() + "-" + number),
+                        new HoldName("h"),
+                        new Command.Owner.InSession(session),
+                        LockMode.EXCLUSIVE,
+                        Duration.ZERO,
+                        new Command.Waiting.AtMost(WITHIN),
+                        new AttemptId(1)))
+                .map(command -> president.submit(command, WITHIN))
+                .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    /** Lets sessions with so many holds expire at the same time. Returns how many ended together, each time. */
+    private List<Long> expireTogether(int count, int holds) {
+        var sessions = Stream.generate(() -> table.openSession(TTL)).limit(count).toList();
+        sessions.forEach(session -> acquire(session, holds));
+        table.wait(CompletableFuture.allOf(sessions.stream()
+                .map(session -> president.renew(session, state -> true, WITHIN))
+                .toArray(CompletableFuture<?>[]::new)));
+        var together = new ArrayList<Long>();
+        for (long left = TTL.plusMillis(500).toMillis(); left > 0; left--) {
+            long before = expired();
+            table.advance(Duration.ofMillis(1));
+            if (expired() > before) {
+                together.add(expired() - before);
+            }
+        }
+        return together;
+    }
+
+    private long expired() {
+        return president.counters().expiries().number();
+    }
+
+    @Test
+    void largeSessionsEndOneAfterTheOther() {
+        assertThat(expireTogether(4, 1_000)).containsExactly(1L, 1L, 1L, 1L);
+    }
+
+    @Test
+    void smallSessionsEndTogether() {
+        assertThat(expireTogether(100, 1)).containsExactly(100L);
+    }
+
+    /** The president waits four patience times for the outcome of its own commands. */
+    @Test
+    void anExpiryThatIsChosenLateIsCounted() {
+        table.openSession(TTL);
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.Accept accept));
+        table.advance(TTL.plusSeconds(2));
+        assertThat(expired()).isZero();
+
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(2));
+
+        assertThat(expired()).isOne();
+    }
+}
