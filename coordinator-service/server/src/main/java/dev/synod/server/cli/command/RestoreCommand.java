@@ -76,11 +76,17 @@ public final class RestoreCommand implements Callable<Integer> {
                     node %d of cluster %s is created in %s. Its slots begin after %d. Start it with
                       synod server --synod.cluster.id=%s --synod.node.id=%d --synod.node.data-dir=%s \\
                           --synod.cluster.members=%s"""
-                    .formatted(node, cluster, directory, through, cluster, node, directory, members));
+                    .formatted(node, cluster, directory, through,
+                            quoted(cluster), node, quoted(directory.toString()), quoted(members)));
             return 0;
         } catch (SnapshotTools.Refusal refusal) {
             spec.commandLine().getErr().println("synod: " + refusal.getMessage());
             return ExitCode.FAILED;
         }
+    }
+
+    /** Quotes a value for a shell, if it needs that. */
+    private static String quoted(String value) {
+        return value.matches("[\\w./:,=@+-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 }
