@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line of the server's jar. The first argument names the verb; it is read before any framework starts. */
 @Command(
@@ -83,8 +84,17 @@ public final class SynodCli {
         verbs.addTo(line, verb);
         return line.registerConverter(Duration.class, OptionValues::duration)
                 .registerConverter(URI.class, OptionValues::url)
+                .setExecutionStrategy(SynodCli::execute)
                 .setParameterExceptionHandler(SynodCli::explain)
                 .setExecutionExceptionHandler(SynodCli::report);
+    }
+
+    private static int execute(CommandLine.ParseResult parsed) {
+        // With --help, the parser lets an unknown verb pass.
+        if (!parsed.unmatched().isEmpty()) {
+            throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /** Matches a token of {@code synod token}, and the value of a mistyped token option: logs keep what is printed. */
@@ -95,7 +105,12 @@ public final class SynodCli {
         var line = wrong.getCommandLine();
         var name = line.getCommandSpec().qualifiedName();
         PrintWriter out = line.getErr();
-        out.println(name + ": " + TOKEN.matcher(String.valueOf(wrong.getMessage())).replaceAll("(a token)"));
+        var message = line.getParent() == null
+                        && wrong instanceof UnmatchedArgumentException unmatched
+                        && !unmatched.isUnknownOption()
+                ? "there is no verb '" + unmatched.getUnmatched().getFirst() + "'"
+                : String.valueOf(wrong.getMessage());
+        out.println(name + ": " + TOKEN.matcher(message).replaceAll("(a token)"));
         var verbs = line.getSubcommands().keySet();
         out.println(verbs.isEmpty() || line.getCommand() instanceof Callable
                 ? "Usage: " + line.getHelp().synopsis(0).strip().replaceAll("\\s+", " ")

@@ -65,4 +65,25 @@ class VerbsTest {
         assertThat(exitCode).isZero();
         assertThat(said.toString()).contains("complete -F", "elections", "--prefix", "bashcompinit");
     }
+
+    /** The launcher turns {@code help VERB} into {@code VERB --help}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nonsense", "nonsense --help", "nonsense -h", "nonsense --url=x"})
+    void anUnknownVerbIsAUsageError(String line) {
+        var said = new StringWriter();
+
+        int exitCode = all.setErr(new PrintWriter(said)).execute(line.split(" "));
+
+        assertThat(exitCode).isEqualTo(2);
+        assertThat(said.toString()).startsWith("synod: there is no verb 'nonsense'").contains("The verbs are server");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "help", "help locks", "locks --help", "members add --help"})
+    void helpIsNoError(String line) {
+        var said = new StringWriter();
+
+        assertThat(all.setOut(new PrintWriter(said)).execute(line.split(" "))).isZero();
+        assertThat(said.toString()).contains("Usage: synod");
+    }
 }
