@@ -143,7 +143,9 @@ record DirectoryClaim(Path path, Storage storage) {
             throw new JournalRefusedException(
                     "synod.node.data-dir=" + path + " belongs to cluster '" + owner.cluster()
                     + "', but synod.cluster.id is '" + reader.cluster()
-                    + "'. Set synod.cluster.id=" + owner.cluster() + ", or use another data directory");
+                    + "'. Set synod.cluster.id=" + owner.cluster() + ", or use another data directory. If '"
+                    + owner.cluster() + "' was a mistake and this node never became a member, keep '"
+                    + reader.cluster() + "', move this directory away, and start again");
         }
         if (!owner.node().equals(reader.node())) {
             throw new JournalRefusedException("synod.node.data-dir=" + path + " belongs to node " + owner.node()

@@ -76,6 +76,15 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aNodeThatFirstStartedWithAWrongClusterIdIsToldHowToKeepTheRightOne() {
+        open(new Identity("typo", new NodeId(2)));
+        assertRefused(
+                desk::open,
+                "If 'typo' was a mistake and this node never became a member, keep 'tests', move this directory away,"
+                        + " and start again");
+    }
+
+    @Test
     void theDirectoryOfAnotherNodeIsRefused() {
         desk.write(List.of(promise(1)));
         assertRefused(
