@@ -350,4 +350,15 @@ class PrintedAnswersTest {
         assertThat(lock.exitCode()).isEqualTo(ExitCode.NOT_ACQUIRED);
         assertThat(lock.said()).contains("cron@9 has held it for 3m; 2 wait already");
     }
+
+    @ParameterizedTest
+    @CsvSource({"403, forbidden, 77", "500, internal, 69", "503, no-quorum, 69"})
+    void statusTellsARefusalFromAFailure(int status, String problem, int exitCode) {
+        instance.answers("GET /", status + " {\"type\":\"urn:synod:error:" + problem + "\"}");
+
+        var run = instance.run("status");
+
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+        assertThat(run.said()).contains(status + " " + problem);
+    }
 }

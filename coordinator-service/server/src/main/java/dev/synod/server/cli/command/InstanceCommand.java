@@ -68,12 +68,6 @@ public abstract class InstanceCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    /** Says what went wrong, and returns the exit code. */
-    protected final int failed(int code, String sentence) {
-        err().println("synod: " + sentence);
-        return code;
-    }
-
     /** A name as a part of a path or query. */
     protected static String encoded(String name) {
         return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");

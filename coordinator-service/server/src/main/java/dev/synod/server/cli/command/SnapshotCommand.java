@@ -70,6 +70,11 @@ public final class SnapshotCommand extends InstanceCommand {
         }
     }
 
+    private int failed(int code, String sentence) {
+        err().println("synod: " + sentence);
+        return code;
+    }
+
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
     static void write(Path file, byte[] snapshot) throws IOException {
         var beside = file.resolveSibling(file.getFileName() + ".part");

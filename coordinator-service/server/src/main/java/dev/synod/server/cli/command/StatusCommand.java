@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
             " 0:the instance is ready, or hears a president if its readiness is on another port",
             " 1:the instance is not ready",
             "69:the instance does not answer",
-            "77:the instance refused the credentials"
+            "77:the instance refused; the message says why"
         })
 public final class StatusCommand extends PrintingCommand {
 
@@ -37,13 +37,7 @@ public final class StatusCommand extends PrintingCommand {
     @Override
     public Integer call() throws IOException {
         var instance = instance();
-        var cluster = instance.get("/v1/cluster", WITHIN);
-        if (cluster.problem().isPresent() && (cluster.status() == 401 || cluster.status() == 403)) {
-            return failed(ExitCode.REFUSED, cluster.summary());
-        }
-        if (!cluster.ok()) {
-            throw new IOException(instance.url() + " answered " + cluster.summary());
-        }
+        var cluster = instance.get("/v1/cluster", WITHIN).orRefuse();
         var health = instance.get("/actuator/health/readiness", WITHIN);
         // Beyond loopback, health is on another port, for probes. Then the exit code depends on whether there is a
         // president.
