@@ -304,6 +304,14 @@ class PrintedAnswersTest {
         assertThat(instance.run(command.split(" ")).said()).contains("following").doesNotContain("does not see");
     }
 
+    @ParameterizedTest
+    @CsvSource({"403, forbidden, 77", "503, no-quorum, 69"})
+    void snapshotTellsARefusalFromAFailure(int status, String problem, int exitCode, @TempDir Path backups) {
+        instance.answers("GET /", status + " {\"type\":\"urn:synod:error:" + problem + "\"}");
+
+        assertThat(instance.run("snapshot", backups.resolve("backup").toString()).exitCode()).isEqualTo(exitCode);
+    }
+
     @Test
     void aSnapshotToADirectoryIsRefusedBeforeAnyRequest(@TempDir Path backups) {
         var snapshot = instance.run("snapshot", backups.toString());

@@ -46,14 +46,14 @@ public final class SnapshotCommand extends InstanceCommand {
     public Integer call() throws IOException {
         if (Files.isDirectory(file)) {
             var example = file.resolve("synod.snapshot");
-            return failed(ExitCode.FAILED, file + " is a directory. Name a file, such as " + example);
+            return failed(file + " is a directory. Name a file, such as " + example);
         }
         var download = instance().download("/v1/cluster/snapshot", WITHIN);
         if (!download.ok()) {
-            return failed(ExitCode.REFUSED, download.reply().summary());
+            download.reply().orRefuse();
         }
         if (!download.digest().equals(Optional.of(download.ownDigest()))) {
-            return failed(ExitCode.FAILED, "the snapshot was damaged on the way (wrong Repr-Digest). Try again");
+            return failed("the snapshot was damaged on the way (wrong Repr-Digest). Try again");
         }
         try {
             long through = backups.check(download.bytes());
@@ -62,17 +62,17 @@ public final class SnapshotCommand extends InstanceCommand {
                     "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));
             return 0;
         } catch (SnapshotTools.Refusal notWhole) {
-            return failed(ExitCode.FAILED, String.valueOf(notWhole.getMessage()));
+            return failed(String.valueOf(notWhole.getMessage()));
         } catch (NoSuchFileException missing) {
-            return failed(ExitCode.FAILED, file + " cannot be written: its directory does not exist. Create it first");
+            return failed(file + " cannot be written: its directory does not exist. Create it first");
         } catch (IOException unwritable) {
-            return failed(ExitCode.FAILED, file + " cannot be written: " + unwritable);
+            return failed(file + " cannot be written: " + unwritable);
         }
     }
 
-    private int failed(int code, String sentence) {
+    private int failed(String sentence) {
         err().println("synod: " + sentence);
-        return code;
+        return ExitCode.FAILED;
     }
 
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
