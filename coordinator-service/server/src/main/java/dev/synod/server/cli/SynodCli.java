@@ -84,6 +84,7 @@ public final class SynodCli {
         verbs.addTo(line, verb);
         return line.registerConverter(Duration.class, OptionValues::duration)
                 .registerConverter(URI.class, OptionValues::url)
+                .setExpandAtFiles(false) // in "lock NAME -- curl -d @FILE", the file is for curl
                 .setExecutionStrategy(SynodCli::execute)
                 .setParameterExceptionHandler(SynodCli::explain)
                 .setExecutionExceptionHandler(SynodCli::report);

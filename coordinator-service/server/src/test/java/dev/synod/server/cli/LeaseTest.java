@@ -48,6 +48,18 @@ class LeaseTest {
         return new ArrayDeque<>(List.of(one, then));
     }
 
+    /** As in {@code curl -d @body.json}. */
+    @Test
+    void aProgramGetsAnArgumentWithAnAtSignUnchanged() throws IOException {
+        var body = "@" + Files.writeString(directory.resolve("body.json"), "two words");
+        var seen = directory.resolve("seen");
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", HELD);
+
+        instance.run("lock", "ledger", "--", "sh", "-c", "echo \"$@\" >\"$0\"", seen.toString(), body, "@@all");
+
+        assertThat(seen).hasContent(body + " @@all");
+    }
+
     @Test
     void aProgramIsStoppedBeforeItsLockEndsIfRenewalsHang() throws IOException {
         var stopped = directory.resolve("stopped");
