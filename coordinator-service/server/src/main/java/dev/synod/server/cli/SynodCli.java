@@ -95,6 +95,12 @@ public final class SynodCli {
         if (!parsed.unmatched().isEmpty()) {
             throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
         }
+        // Java has replaced such bytes with U+FFFD. A command would get question marks, which a shell expands.
+        if (parsed.originalArgs().stream().anyMatch(argument -> argument.contains("\uFFFD"))) {
+            throw new ParameterException(
+                    parsed.asCommandLineList().getLast(),
+                    "an argument has characters that this locale cannot read. Use UTF-8, and set LC_ALL=C.UTF-8");
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 

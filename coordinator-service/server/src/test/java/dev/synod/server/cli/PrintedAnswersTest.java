@@ -369,4 +369,15 @@ class PrintedAnswersTest {
         assertThat(run.exitCode()).isEqualTo(exitCode);
         assertThat(run.said()).contains(status + " " + problem);
     }
+
+    /** Without a locale, as under cron, Java turns each byte beyond ASCII into U+FFFD. */
+    @ParameterizedTest
+    @ValueSource(strings = {"publish orders placed \"caf\uFFFD\"", "lock ledger -- echo caf\uFFFD"})
+    void anArgumentThatJavaCouldNotReadIsRefusedBeforeAnyRequest(String line) {
+        var run = instance.run(line.split(" "));
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.said()).contains("LC_ALL=C.UTF-8");
+        assertThat(instance.requests()).isEmpty();
+    }
 }
