@@ -66,6 +66,15 @@ class LauncherTest {
     }
 
     @Test
+    void findsItsCheckoutThroughALink() throws IOException, InterruptedException {
+        var link = Files.createSymbolicLink(tools.resolve("synod"), tools.relativize(checkout.resolve("synod")));
+
+        var process = new ProcessBuilder(link.toString(), "version").redirectErrorStream(true).start();
+
+        assertThat(process.getInputStream()).hasContent(synod("version").said());
+    }
+
+    @Test
     void doesNotPrepareIfAskedForHelp() throws IOException, InterruptedException {
         assertThat(synod("help", "prepare").said()).isEqualTo(synod("help").said());
     }
