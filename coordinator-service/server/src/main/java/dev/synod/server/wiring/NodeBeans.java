@@ -214,7 +214,7 @@ class NodeBeans {
     StatusReporter standingWatch(Node node, StatusMetrics meters, OpenedJournal opened, Shutdown shutdown) {
         var window = new EventRetention(node, opened.plan().window());
         var members = memberProblems(node, opened);
-        var removal = new RemovedNodeCheck(opened.plan(), node::status, shutdown);
+        var removal = new RemovedNodeCheck(opened.plan(), node::status, () -> shutdown.because(ExitStatus.WISHED));
         return new StatusReporter(node::status, meters, () -> {
             node.checkForStall();
             window.look();

@@ -4,6 +4,8 @@ import dev.synod.node.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,15 +20,20 @@ final class RemovedNodeCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedNodeCheck.class);
     private static final String NOTE = "removed";
 
+    /** How long a removed node hears another president before it leaves. The voters learn the change in that time. */
+    private static final Duration STAY = Duration.ofSeconds(2);
+
     private final NodeConfiguration plan;
     private final Supplier<NodeStatus> node;
-    private final Shutdown shutdown;
+    private final Runnable end;
     private boolean noted;
+    private OptionalLong unneededSince = OptionalLong.empty();
 
-    RemovedNodeCheck(NodeConfiguration plan, Supplier<NodeStatus> node, Shutdown shutdown) {
+    /** @param end ends the process */
+    RemovedNodeCheck(NodeConfiguration plan, Supplier<NodeStatus> node, Runnable end) {
         this.plan = plan;
         this.node = node;
-        this.shutdown = shutdown;
+        this.end = end;
     }
 
     /** Whether the last node in that directory noted that it was removed. */
@@ -34,9 +41,9 @@ final class RemovedNodeCheck {
         return Files.exists(directory.resolve(NOTE));
     }
 
-    /** Ends the process if the node was removed. */
+    /** Ends the process if the node was removed, and the others go on without it. */
     void look() {
-        if (noted || !canComeBack() || !isRemoved()) {
+        if (noted || !canComeBack() || !mayLeave(node.get())) {
             return;
         }
         noted = true;
@@ -49,7 +56,7 @@ final class RemovedNodeCheck {
         LOG.warn(
                 "node={} cannot vote under this id any more and leaves; its next start is under a new id", plan.self());
         // In another thread: closing the instance waits for this one.
-        Thread.ofPlatform().name("synod-removal").start(() -> shutdown.because(ExitStatus.WISHED));
+        Thread.ofPlatform().name("synod-removal").start(end);
     }
 
     private boolean canComeBack() {
@@ -59,8 +66,21 @@ final class RemovedNodeCheck {
                 && !plan.members().peersOf(plan.self()).isEmpty();
     }
 
-    private boolean isRemoved() {
-        var membership = node.get().membership();
-        return membership.replaced() || membership.governing().removed().contains(plan.self());
+    /**
+     * A removed node may be the only one that knows that the change is in force. If it left then, the others would need
+     * a majority of the old voters without it, and would stop if one more of those is down.
+     */
+    private boolean mayLeave(NodeStatus status) {
+        if (status.membership().replaced()) {
+            return true; // its disk has no votes
+        }
+        boolean isRemoved = status.membership().governing().removed().contains(plan.self());
+        if (!isRemoved || status.president().filter(president -> !president.equals(plan.self())).isEmpty()) {
+            unneededSince = OptionalLong.empty();
+            return false;
+        }
+        long since = unneededSince.orElse(status.lastTurnNanos());
+        unneededSince = OptionalLong.of(since);
+        return status.lastTurnNanos() - since >= STAY.toNanos();
     }
 }
