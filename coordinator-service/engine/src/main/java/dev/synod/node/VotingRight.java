@@ -292,7 +292,8 @@ final class VotingRight {
             return Optional.of("its disk is new, but the cluster knows node " + self + " by another disk. If it runs"
                     + " with synod.node.on-damage=replace, it takes the place of the lost one under a new id. It"
                     + " then ends once, and gets that id at its next start. That does not work with a journal in a"
-                    + " database: start such a node with a new synod.node.id, add that member, and remove this one");
+                    + " database: start such a node with a new synod.node.id and its address in synod.peer.advertised,"
+                    + " add that member, and remove this one");
         }
         if (!isFounding()) {
             return Optional.empty();

@@ -62,7 +62,8 @@ class FoundingTest {
         assertThat(isHeld(second)).isFalse();
         assertThat(isHeld(third)).isFalse();
         assertThat(table.node(2).status().membership().obstacle().orElseThrow())
-                .contains("the cluster knows node 2 by another disk", "does not work with a journal in a database");
+                .contains("the cluster knows node 2 by another disk", "does not work with a journal in a database")
+                .contains("synod.peer.advertised");
 
         table.start(ONE);
         table.advance(Duration.ofSeconds(5));
