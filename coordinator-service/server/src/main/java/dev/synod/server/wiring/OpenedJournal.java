@@ -4,7 +4,6 @@ import dev.synod.coordination.StateMeter;
 import dev.synod.node.Journal;
 import dev.synod.node.MemoryJournal;
 import dev.synod.node.NodeSettings;
-import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.PreviousNodes;
@@ -104,14 +103,17 @@ record OpenedJournal(NodeConfiguration plan, Journal journal, Optional<String> d
     }
 
     private static OpenedJournal stopped(NodeConfiguration plan, DamagedJournalException damaged) {
-        var sentence = damaged.getMessage() + ". " + remedy(plan.self());
+        var sentence = damaged.getMessage() + ". " + remedy(plan);
         LOG.error("node={} does not vote any more: {}", plan.self(), sentence);
         return new OpenedJournal(plan.observing(), MemoryJournal.ofObserver(), Optional.of(sentence));
     }
 
-    private static String remedy(NodeId lost) {
-        return "To replace it, start it with synod.node.on-damage=replace; or start another node with a"
-                + " new synod.node.id, POST that id to /v1/cluster/members, and DELETE /v1/cluster/members/" + lost
+    /** The steps that replace a damaged node. One whose journal is in a database cannot replace itself. */
+    static String remedy(NodeConfiguration plan) {
+        return "To replace it, "
+                + (plan.database().isEmpty() ? "start it with synod.node.on-damage=replace; or " : "")
+                + "start another node with a new synod.node.id and its address in synod.peer.advertised, POST that id"
+                + " to /v1/cluster/members, and DELETE /v1/cluster/members/" + plan.self()
                 + ". Until then this process only observes";
     }
 }

@@ -60,6 +60,20 @@ class OpenedJournalTest {
     }
 
     @Test
+    void aNodeWithADatabaseIsNotToldToReplaceItself() {
+        var plan = read(List.of(
+                "synod.node.id=3",
+                "synod.cluster.members=1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103",
+                "synod.journal.type=jpa",
+                "synod.journal.url=jdbc:postgresql://db:5432/synod",
+                "synod.journal.username=synod"));
+
+        assertThat(OpenedJournal.remedy(plan))
+                .doesNotContain("on-damage")
+                .contains("new synod.node.id", "synod.peer.advertised", "DELETE /v1/cluster/members/3");
+    }
+
+    @Test
     void aDamagedJournalIsSetAsideForAReplacement() throws IOException {
         vote("replace");
         damage();
