@@ -216,8 +216,7 @@ final class ConsensusDriver {
      * node already knows the ledger that far, or presides, or the disk is full.
      */
     boolean install(SnapshotMetadata metadata) {
-        boolean wanted = metadata.through().isAbove(paxos.chosenThrough()) && !presiding;
-        if (!wanted || !compactTo(metadata.through())) {
+        if (!metadata.through().isAbove(paxos.chosenThrough()) || presiding || !compactTo(metadata.through())) {
             return false;
         }
         delivery.skipTo(metadata);
@@ -289,6 +288,7 @@ final class ConsensusDriver {
             confirmedAt = now;
             if (!presiding) {
                 patienceEnds = patience.after(now + patience.usual());
+                right.check();
                 listener.steppedDown();
             }
         }

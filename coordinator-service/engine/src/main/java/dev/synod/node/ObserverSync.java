@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * for a long time does the same, because the cluster may have continued without it.
  *
  * <p>Also tells the transport which connections to keep: a voter to all members, any other node to its source and the
- * president.
+ * president. A president that was removed keeps all until it has handed over.
  */
 final class ObserverSync {
 
@@ -323,7 +323,7 @@ final class ObserverSync {
         var contacts = contacts();
         setMembers(contacts);
         ports.transport().setLevel(consensus.governing().level());
-        if (consensus.isVoter() || consensus.votingRight().asksMembers()) {
+        if (consensus.isVoter() || consensus.isPresiding() || consensus.votingRight().asksMembers()) {
             wanted.putAll(contacts);
         } else {
             president().ifPresent(node -> put(wanted, node, contacts));

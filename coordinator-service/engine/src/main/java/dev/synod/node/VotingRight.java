@@ -224,10 +224,11 @@ final class VotingRight {
     /**
      * Whether this node knows that it is a member, and no configuration lets it vote with another disk, or before the
      * president has named its disk. A joining member must answer before it knows that it votes: the configuration that
-     * says so may need its promise.
+     * says so may need its promise. A president that was removed goes on until it has handed over: at first, only it
+     * knows that the change is in force.
      */
     private boolean isKnown() {
-        return configurations().anyMatch(members -> members.members().containsKey(self))
+        return (paxos.isPresiding() || configurations().anyMatch(members -> members.members().containsKey(self)))
                 && configurations().allMatch(members -> !members.isVoter(self) || members.isVoter(self, disk));
     }
 

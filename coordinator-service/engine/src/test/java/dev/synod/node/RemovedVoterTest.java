@@ -42,6 +42,26 @@ class RemovedVoterTest {
         assertThat(durableWhenFirstConfirmed).containsEntry(last, last);
     }
 
+    /** If it fell silent and its last message was lost, the others would need a majority of the old voters. */
+    @Test
+    void aRemovedPresidentGoesOnUntilAnotherHasTakenOver() {
+        var table = new Table(4);
+        table.advance(Duration.ofSeconds(3));
+        var removed = table.president();
+        table.kill(table.others(removed).getLast().status().self());
+        var others = table.others(removed);
+        table.lose(message -> message instanceof Consensus(ChosenThrough news));
+
+        table.wait(removed.administer(new AdminRequest.Remove(removed.status().self()), Duration.ofSeconds(5)));
+        for (int millis = 0; millis < 3_000; millis++) {
+            table.advance(Duration.ofMillis(1));
+            assertThat(others).as("after %d ms", millis).allMatch(node -> node.status().president().isPresent());
+        }
+
+        assertThat(others).contains(table.president());
+        assertThat(removed.status().role()).isEqualTo(NodeStatus.Role.OBSERVING);
+    }
+
     private static Slot knownAfterCrash(ReplayableJournal journal) {
         var known = new TreeSet<Slot>();
         known.add(Slot.ZERO);

@@ -17,18 +17,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.function.Predicate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A few production nodes at one table: time stands still until it is advanced, and messages arrive in order. */
@@ -45,6 +45,7 @@ final class Table {
     private final TreeSet<NodeId> voters = new TreeSet<>();
     private final Map<NodeId, Integer> levels = new HashMap<>();
     private final Map<NodeId, Long> capacities = new HashMap<>();
+    private final Map<NodeId, Set<NodeId>> connections = new HashMap<>();
     private final Set<NodeId> silenced = new HashSet<>();
     private final Set<Set<NodeId>> cut = new HashSet<>();
     private final Map<NodeId, Duration> syncTakes = new HashMap<>();
@@ -114,22 +115,8 @@ final class Table {
         int level = levels.getOrDefault(self, FeatureLevel.NEWEST);
         var settings = new NodeSettings(self, members, address, replaces, HEARTBEAT, PATIENCE, own, level);
         var memory = journals.computeIfAbsent(self, any -> new ReplayableJournal(() -> standStill(self)));
-        Transport transport = (to, message) -> {
-            note(message);
-            boolean isLost = (message instanceof PeerMessage.Relayed && to.equals(self)) // a peer may ask for that
-                    || silenced.contains(self)
-                    || cut.contains(Set.of(self, to))
-                    || isCongested(to)
-                    || lost.test(message);
-            if (!isLost && size(message) <= LARGEST_MESSAGE) {
-                letters.add(new Letter(arrival(self, to, message), sent++, () -> arrive(self, to, message)));
-                if (twice.test(message)) {
-                    letters.add(new Letter(now(self), sent++, () -> arrive(self, to, message)));
-                }
-            }
-        };
         var ports = new NodePorts(
-                memory, transport, new StoppedClock(self), this::draw, work -> inBackground(self, work));
+                memory, new Wires(self), new StoppedClock(self), this::draw, work -> inBackground(self, work));
         present.put(self, new Node(settings, ports));
     }
 
@@ -388,6 +375,42 @@ final class Table {
     private long draw(long bound) {
         drawn = drawn * 6364136223846793005L + 1442695040888963407L;
         return Math.floorMod(drawn >> 16, bound);
+    }
+
+    /** As the real transport, it drops a message if neither node keeps a connection to the other. */
+    private final class Wires implements Transport {
+        private final NodeId self;
+
+        private Wires(NodeId self) {
+            this.self = self;
+        }
+
+        @Override
+        public void connectTo(SortedMap<NodeId, String> nodes) {
+            connections.put(self, Set.copyOf(nodes.keySet()));
+        }
+
+        @Override
+        public void send(NodeId to, PeerMessage message) {
+            note(message);
+            boolean isLost = (message instanceof PeerMessage.Relayed && to.equals(self)) // a peer may ask for that
+                    || !(calls(self, to) || calls(to, self))
+                    || silenced.contains(self)
+                    || cut.contains(Set.of(self, to))
+                    || isCongested(to)
+                    || lost.test(message);
+            if (!isLost && size(message) <= LARGEST_MESSAGE) {
+                letters.add(new Letter(arrival(self, to, message), sent++, () -> arrive(self, to, message)));
+                if (twice.test(message)) {
+                    letters.add(new Letter(now(self), sent++, () -> arrive(self, to, message)));
+                }
+            }
+        }
+
+        /** A peer whose messages a test makes up calls everybody. */
+        private boolean calls(NodeId from, NodeId to) {
+            return !journals.containsKey(from) || connections.getOrDefault(from, Set.of()).contains(to);
+        }
     }
 
     private final class StoppedClock implements NodeClock {
