@@ -4,8 +4,6 @@ import dev.synod.node.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,14 +18,10 @@ final class RemovedNodeCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedNodeCheck.class);
     private static final String NOTE = "removed";
 
-    /** How long a removed node hears another president before it leaves. The voters learn the change in that time. */
-    private static final Duration STAY = Duration.ofSeconds(2);
-
     private final NodeConfiguration plan;
     private final Supplier<NodeStatus> node;
     private final Runnable end;
     private boolean noted;
-    private OptionalLong unneededSince = OptionalLong.empty();
 
     /** @param end ends the process */
     RemovedNodeCheck(NodeConfiguration plan, Supplier<NodeStatus> node, Runnable end) {
@@ -71,16 +65,8 @@ final class RemovedNodeCheck {
      * a majority of the old voters without it, and would stop if one more of those is down.
      */
     private boolean mayLeave(NodeStatus status) {
-        if (status.membership().replaced()) {
-            return true; // its disk has no votes
-        }
         boolean isRemoved = status.membership().governing().removed().contains(plan.self());
-        if (!isRemoved || status.president().filter(president -> !president.equals(plan.self())).isEmpty()) {
-            unneededSince = OptionalLong.empty();
-            return false;
-        }
-        long since = unneededSince.orElse(status.lastTurnNanos());
-        unneededSince = OptionalLong.of(since);
-        return status.lastTurnNanos() - since >= STAY.toNanos();
+        boolean hearsAnother = status.president().filter(president -> !president.equals(plan.self())).isPresent();
+        return status.membership().replaced() || (isRemoved && hearsAnother);
     }
 }

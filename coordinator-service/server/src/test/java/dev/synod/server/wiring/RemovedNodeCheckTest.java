@@ -48,26 +48,20 @@ class RemovedNodeCheckTest {
 
     @Test
     void itStaysWhileNoOtherNodePresides() {
-        look(0, Optional.of(SELF));
-        look(10, Optional.of(SELF));
-        look(20, Optional.empty());
-        look(30, Optional.empty());
+        look(Optional.of(SELF));
+        look(Optional.empty());
 
         assertThat(RemovedNodeCheck.isNotedIn(directory)).isFalse();
     }
 
     @Test
-    void itLeavesWhenItHasHeardAnotherPresidentForAWhile() {
-        look(0, Optional.of(OTHER));
-        look(1, Optional.empty());
-        look(10, Optional.of(OTHER));
-        assertThat(RemovedNodeCheck.isNotedIn(directory)).isFalse();
+    void itLeavesWhenItHearsAnotherPresident() {
+        look(Optional.of(OTHER));
 
-        look(12, Optional.of(OTHER));
         assertThat(RemovedNodeCheck.isNotedIn(directory)).isTrue();
     }
 
-    private void look(int second, Optional<NodeId> president) {
+    private void look(Optional<NodeId> president) {
         var slot = new Slot(41);
         var memory = new StateMeter.Memory(10, 100, 0);
         status.set(new NodeStatus(
@@ -86,7 +80,7 @@ class RemovedNodeCheckTest {
                 0,
                 0,
                 0,
-                Duration.ofSeconds(second).toNanos()));
+                0));
         check.look();
     }
 }
