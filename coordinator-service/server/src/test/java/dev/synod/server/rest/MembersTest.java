@@ -121,6 +121,14 @@ class MembersTest {
         assertThat(coordinator.moved()).isEmpty();
     }
 
+    /** After a 204, the operator stops that node. The others may need its vote until the change is in force. */
+    @Test
+    void aRemovalIsNotDoneBeforeItIsInForce() {
+        coordinator.stands(standing(REPLACED, JOINING));
+
+        http.delete("/v1/cluster/members/3").is(ProblemType.UNKNOWN_OUTCOME);
+    }
+
     @Test
     void theLastVoterIsNotRemoved() {
         assertThat(http.delete("/v1/cluster/members/1").is(ProblemType.MEMBER_CHANGE_REFUSED).text("detail"))

@@ -119,7 +119,7 @@ public final class MembersCommand extends PrintingCommand {
             description = "Removes a member. Its id cannot be used again.",
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
-                " 0:done, or in progress",
+                " 0:done; the node may be stopped",
                 "69:no instance answered",
                 "77:the instance refused; the message says why"
             })

@@ -87,7 +87,7 @@ class MemberController {
     @AcceptsParameters(ApiParameter.REASON)
     @RequiresRight(Operation.CHANGE_MEMBERS)
     @ApiOperation(
-            description = "Removes a member. Its id cannot be used again.",
+            description = "Removes a member. After the answer it may be stopped. Its id cannot be used again.",
             status = 204,
             problems = {ProblemType.NO_SUCH_MEMBER, ProblemType.MEMBER_CHANGE_REFUSED})
     Result<Result.Done> remove(@PathVariable String id, HttpServletRequest request) {
@@ -99,15 +99,20 @@ class MemberController {
         NodeId leaving = number.orElseThrow();
         NodeStatus before = coordinator.status();
         if (view(before).wasMember(leaving)) {
-            return Result.done(position(before));
+            return awaitRemoval(leaving);
         }
         if (!view(before).isMember(leaving)) {
             return AdminRequests.noSuchMember(leaving, position(before));
         }
         return admin.ask(new AdminRequest.Remove(leaving), reason, contexts.of(request), accepted ->
-                admin.await(status -> !view(status).isMember(leaving))
-                        ? Result.done(position(coordinator.status()))
-                        : node.unknownOutcome());
+                awaitRemoval(leaving));
+    }
+
+    /** Until the change is in force, the others may need the vote of the member that leaves. */
+    private Result<Result.Done> awaitRemoval(NodeId leaving) {
+        return admin.await(status -> !view(status).isMember(leaving) && status.membership().settled())
+                ? Result.done(position(coordinator.status()))
+                : node.unknownOutcome();
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
