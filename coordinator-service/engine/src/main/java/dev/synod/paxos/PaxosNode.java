@@ -378,7 +378,7 @@ public final class PaxosNode {
         return effects.taken();
     }
 
-    /** On a president: opens a higher ballot, and presides again once a quorum has promised. */
+    /** A president opens a higher ballot, and presides again once a quorum has promised. A removed one steps down. */
     public List<Effect> openAgain() {
         proposer.openAgain();
         return effects.taken();

@@ -179,8 +179,10 @@ final class Proposer {
     }
 
     void openAgain() {
-        if (role instanceof Presiding) {
+        if (role instanceof Presiding && isVoter()) {
             openBallot();
+        } else if (role instanceof Presiding) {
+            become(Following.NOBODY); // it was removed. Spec: MayOpen
         }
     }
 

@@ -7,6 +7,7 @@ import dev.synod.paxos.Effect.KnownChosen;
 import dev.synod.paxos.Message.Chosen;
 import dev.synod.paxos.Message.ChosenThrough;
 import dev.synod.paxos.Message.Confirmed;
+import dev.synod.paxos.Message.TakeOver;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
@@ -60,6 +61,22 @@ class RemovedVoterTest {
 
         assertThat(others).contains(table.president());
         assertThat(removed.status().role()).isEqualTo(NodeStatus.Role.OBSERVING);
+    }
+
+    /** Spec: {@code MultiPaxos.tla}, MayOpen. The voters would follow a ballot in which nobody ever presides. */
+    @Test
+    void aRemovedPresidentOpensNoBallotIfNobodyTakesOver() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(3));
+        var removed = table.president();
+        long ballots = removed.counters().ballots().number();
+        table.lose(message -> message instanceof Consensus(TakeOver request));
+
+        table.wait(removed.administer(new AdminRequest.Remove(removed.status().self()), Duration.ofSeconds(5)));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(removed.counters().ballots().number()).isEqualTo(ballots);
+        assertThat(table.others(removed)).contains(table.president());
     }
 
     private static Slot knownAfterCrash(ReplayableJournal journal) {
