@@ -156,7 +156,7 @@ public final class SynodCli {
     static final class OptionValues {
 
         /** A number with a unit, or ISO-8601, as in the API. A bare number would be ambiguous. */
-        private static final Pattern DURATION = Pattern.compile("\\d+(ms|s|m|h)|PT.+");
+        private static final Pattern DURATION = Pattern.compile("\\d+(ms|s|m|h)|PT[^-]+");
 
         private OptionValues() {}
 

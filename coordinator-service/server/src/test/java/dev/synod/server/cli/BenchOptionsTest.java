@@ -28,6 +28,7 @@ class BenchOptionsTest {
             bench --rate 0          | --rate must be from 1 to 1000000
             bench --for 0s          | --for must be more than 0s and at most 1h
             bench --for 10          | Write 250ms, 30s, 5m or PT30S
+            bench --warm-up PT-1S   | is not a duration
             bench --warm-up 2h      | --warm-up must be at most 1h
             bench --plot /no/a.md   | --plot must be a file in a folder that you may write
             bench --output xml      | --output must be table or json
