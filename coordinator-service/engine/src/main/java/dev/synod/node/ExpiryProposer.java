@@ -21,6 +21,8 @@ final class ExpiryProposer {
     private final NodeClock clock;
     private final long heartbeat;
     private int ending;
+    /** From each heartbeat until all that has expired is proposed. */
+    private boolean mayHaveExpired;
 
     ExpiryProposer(
             Expirations expirations, PendingCommands commands, AppliedState state, NodeClock clock, long heartbeat) {
@@ -31,13 +33,19 @@ final class ExpiryProposer {
         this.heartbeat = heartbeat;
     }
 
-    void heartbeatDue(long now) {
-        while (ending < MOST_ENDING) {
+    void heartbeatDue() {
+        mayHaveExpired = true;
+    }
+
+    boolean isDue() {
+        return mayHaveExpired && ending < MOST_ENDING;
+    }
+
+    void proposeDue(long now) {
+        while (isDue()) {
             var next = expirations.takeExpired(now);
-            if (next.isEmpty()) {
-                return;
-            }
-            propose(next.get().getKey(), next.get().getValue(), now);
+            mayHaveExpired = next.isPresent();
+            next.ifPresent(end -> propose(end.getKey(), end.getValue(), now));
         }
     }
 

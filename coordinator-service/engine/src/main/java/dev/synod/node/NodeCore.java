@@ -105,6 +105,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         }
         consensus.checkPatience();
         do {
+            expiries.proposeDue(now);
             forwardOrPropose();
             consensus.persistThenSpeak(maintenance.willCompact());
             answerConfirmed();
@@ -126,7 +127,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private boolean hasWork() {
-        return canPropose() || maintenance.changes().isDue();
+        return canPropose() || expiries.isDue() || maintenance.changes().isDue();
     }
 
     private void heartbeatDue() {
@@ -139,7 +140,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         if (consensus.isPresiding() && transfer.isWanted()) {
             consensus.handOver(transfer.successor());
         }
-        expiries.heartbeatDue(now);
+        expiries.heartbeatDue();
         resendOverdue();
     }
 

@@ -45,15 +45,16 @@ class ExpiryProposerTest {
                 .toArray(CompletableFuture<?>[]::new)));
     }
 
-    /** Lets sessions with so many holds expire at the same time. Returns how many ended together, each time. */
+    /** Lets sessions with so many holds expire at once. Returns how many ended together, each time, for 200 ms. */
     private List<Long> expireTogether(int count, int holds) {
         var sessions = Stream.generate(() -> table.openSession(TTL)).limit(count).toList();
         sessions.forEach(session -> acquire(session, holds));
         table.wait(CompletableFuture.allOf(sessions.stream()
                 .map(session -> president.renew(session, state -> true, WITHIN))
                 .toArray(CompletableFuture<?>[]::new)));
+        table.delay(Duration.ofMillis(2));
         var together = new ArrayList<Long>();
-        for (long left = TTL.plusMillis(500).toMillis(); left > 0; left--) {
+        for (long left = TTL.plusMillis(200).toMillis(); left > 0; left--) {
             long before = expired();
             table.advance(Duration.ofMillis(1));
             if (expired() > before) {
@@ -67,9 +68,10 @@ class ExpiryProposerTest {
         return president.counters().expiries().number();
     }
 
+    /** If each waited for a heartbeat, clients could open sessions faster than they end, until all get 429. */
     @Test
-    void largeSessionsEndOneAfterTheOther() {
-        assertThat(expireTogether(4, 1_000)).containsExactly(1L, 1L, 1L, 1L);
+    void largeSessionsEndOneAfterTheOtherWithoutAPause() {
+        assertThat(expireTogether(8, 1_000)).hasSize(8).containsOnly(1L);
     }
 
     @Test
