@@ -11,7 +11,7 @@
 
   <artifactId>synod-sample-rolling</artifactId>
   <name>Synod sample rolling</name>
-  <description>Tests that restart the sample's instances and their coordinators. Not packaged.</description>
+  <description>Tests that follow the sample's course, and restart its instances and their coordinators. Not packaged.</description>
 
   <dependencies>
     <dependency>

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does each command of the course in the sample's README do what stands there? */
@@ -23,7 +24,7 @@ class CourseIT {
     /** As the README's first command leaves it, which the build has done before this. */
     private static final String BUILT = "./synod build";
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // a failure names a log there
     private Path directory;
 
     private Terminals terminals = new Terminals(Path.of(""));
@@ -82,7 +83,7 @@ class CourseIT {
 
     private static List<Block> blocks() throws IOException {
         var blocks = new ArrayList<Block>();
-        var text = Files.readString(Path.of("README.md"), StandardCharsets.UTF_8);
+        var text = Files.readString(Path.of("..", "sample", "README.md"), StandardCharsets.UTF_8);
         var fence = Pattern.compile("(?ms)^```(\\w+)\\n(.*?)^```$").matcher(text);
         while (fence.find()) {
             blocks.add(new Block(fence.group(1), fence.group(2).lines().toList()));
