@@ -27,7 +27,13 @@ public enum Rules {
     ROOM_FROM_PUBLISHERS,
 
     /** A hold that shares its lock keeps the context of its grant, also when other holders release the lock. */
-    FIXED_CONTEXTS;
+    FIXED_CONTEXTS,
+
+    /** The state stores which caller created a topic or a job, and gives each caller a share of them. */
+    CALLER_SHARES;
+
+    /** The rules of the highest feature level. */
+    public static final Rules NEWEST = CALLER_SHARES;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

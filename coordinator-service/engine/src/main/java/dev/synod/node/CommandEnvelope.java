@@ -54,6 +54,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.CALLER_SHARES) {
+            return Rules.CALLER_SHARES;
+        }
         if (level >= FeatureLevel.FIXED_CONTEXTS) {
             return Rules.FIXED_CONTEXTS;
         }

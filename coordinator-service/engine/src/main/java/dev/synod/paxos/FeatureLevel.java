@@ -37,8 +37,11 @@ public final class FeatureLevel {
      */
     public static final int FIXED_CONTEXTS = 7;
 
+    /** From this level on, one caller cannot create all topics or all jobs that the cluster may have. */
+    public static final int CALLER_SHARES = 8;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     private FeatureLevel() {}
 }

@@ -195,7 +195,7 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 2, 3, 4, 5, 6, 7))
+        assertThat(List.of(1, 2, 3, 4, 5, 6, 7, 8))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
                 .containsExactly(
                         Rules.FIRST,
@@ -204,7 +204,8 @@ class UpgradeTest {
                         Rules.ROOM_FOR_ITSELF,
                         Rules.SAVES_MEMORY,
                         Rules.COUNTS_ALL,
-                        Rules.FIXED_CONTEXTS);
+                        Rules.FIXED_CONTEXTS,
+                        Rules.CALLER_SHARES);
     }
 
     @Test

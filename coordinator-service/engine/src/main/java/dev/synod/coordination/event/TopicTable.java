@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -71,6 +72,7 @@ public final class TopicTable {
     /** The last sequences of deleted topics. */
     private final FormerNames<Long> former;
 
+    private final Creators creators;
     private int mayTrim = TRIMMED_AT_ONCE;
     private Window window;
     private Optional<Position> archived = Optional.empty();
@@ -86,6 +88,7 @@ public final class TopicTable {
         this.meter = meter;
         spare = new SpareEvents(meter);
         this.former = former;
+        creators = new Creators(meter);
         window = new Window(bounds.windowEvents(), bounds.windowBytes());
     }
 
@@ -113,32 +116,25 @@ public final class TopicTable {
     }
 
     /**
-     * Returns whether the topic is new and the limit of topics is reached. Before that, deletes the topic that has been
-     * silent for the longest time, if that is at least {@link #SILENCE}, it has no cursor, and no archive needs its
-     * events.
+     * Deletes the topic that has been silent for the longest time, if that is at least {@link #SILENCE}, it has no
+     * cursor, and no archive needs its events.
      */
-    public boolean isFullFor(TopicName topic, CursorTable cursors, Instant now) {
-        if (topics.containsKey(topic.text()) || topics.size() < bounds.topics()) {
-            return false;
-        }
+    public void deleteSilent(CursorTable cursors, Instant now) {
         bySilence.values().stream()
                 .limit(LOOKED_AT)
                 .takeWhile(entry -> !entry.events().getLast().publishedAt().plus(SILENCE).isAfter(now))
                 .filter(entry -> cursors.firstOf(entry.name()).isEmpty())
                 .filter(entry -> archived.isEmpty() || entry.unarchivedBytes() == 0)
                 .findFirst()
-                .ifPresent(this::delete);
-        return topics.size() >= bounds.topics();
+                .ifPresent(entry -> delete(entry.name()));
     }
 
     /** Deletes a topic with its events. */
     public void delete(TopicName topic) {
-        Optional.ofNullable(topics.get(topic.text())).ifPresent(this::delete);
-    }
-
-    private void delete(TopicEntry entry) {
-        entry.delete();
-        trim(entry);
+        Optional.ofNullable(topics.get(topic.text())).ifPresent(entry -> {
+            entry.delete();
+            trim(entry);
+        });
     }
 
     /** Publishes an event of a session. */
@@ -230,6 +226,7 @@ public final class TopicTable {
         if (entry.events().isEmpty()) {
             topics.remove(name);
             bySilence.remove(name);
+            creators.removed(name);
             meter.shrink(TopicEntry.size(entry.name()));
             former.remember(name, entry.last());
         }
@@ -421,6 +418,15 @@ public final class TopicTable {
     /** Returns how many events of the cluster itself were trimmed before they were archived. */
     public long missed() {
         return missed;
+    }
+
+    /** Returns the names of all topics in order. Callers must only read them. */
+    public Set<String> names() {
+        return topics.keySet();
+    }
+
+    public Creators creators() {
+        return creators;
     }
 
     public ProcessTable processes() {

@@ -18,6 +18,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.StateMeter;
+import dev.synod.coordination.TopicUsage;
 import dev.synod.coordination.WaitGraph;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
@@ -83,7 +84,7 @@ public final class CoordinationState {
 
     /** Applies a command by the newest rules. */
     public ApplyResult apply(Position position, Instant at, Command command) {
-        return apply(position, at, command, Rules.FIXED_CONTEXTS);
+        return apply(position, at, command, Rules.NEWEST);
     }
 
     /**
@@ -115,7 +116,8 @@ public final class CoordinationState {
     public List<StateChange> presidencyOpened(Position position, EventContent.OfPresident president) {
         Transition transition = begin(position);
         ClusterEvents.president(president, transition);
-        return tell(transition);
+        endDecree(transition);
+        return transition.changes();
     }
 
     /**
@@ -129,10 +131,6 @@ public final class CoordinationState {
             Position position, Map<Integer, EventContent.Votes> before, List<EventContent.OfMember> now) {
         Transition transition = begin(position);
         ClusterEvents.members(before, now, transition);
-        return tell(transition);
-    }
-
-    private List<StateChange> tell(Transition transition) {
         endDecree(transition);
         return transition.changes();
     }
@@ -353,6 +351,10 @@ public final class CoordinationState {
     /** Returns the topics with their events. Callers must only read them. */
     public TopicTable topics() {
         return publishing.topics();
+    }
+
+    public TopicUsage topicUsage() {
+        return publishing.usage();
     }
 
     /** Returns the cursors of consumers. Callers must only read them. */

@@ -8,6 +8,7 @@ import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateChange;
+import dev.synod.coordination.TopicUsage;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.CursorTable;
@@ -153,7 +154,7 @@ final class EventPublisher {
     }
 
     private Outcome publishNew(Command.Publish asked, SessionEntry session, Transition transition) {
-        Optional<Outcome> bound = bound(asked, transition);
+        Optional<Outcome> bound = bound(asked, session, transition);
         if (bound.isPresent()) {
             return bound.get();
         }
@@ -177,6 +178,9 @@ final class EventPublisher {
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        if (!topics.names().contains(asked.topic().text())) {
+            topics.creators().created(asked.topic().text(), session.caller());
+        }
         List<StampedEvent> published = stamp(asked, session, heard, transition);
         StampedEvent first = published.get(0);
         asked.key().ifPresent(key -> session.keys().remember(
@@ -184,12 +188,32 @@ final class EventPublisher {
         return new Outcome.Published(published);
     }
 
-    private Optional<Outcome> bound(Command.Publish asked, Transition transition) {
-        if (topics.isFullFor(asked.topic(), cursors, transition.at())) {
-            return Optional.of(new Outcome.QuotaReached("limit reached: " + bounds.topics()
-                    + " topics of all callers. Delete some that are no longer used."));
+    private Optional<Outcome> bound(Command.Publish asked, SessionEntry session, Transition transition) {
+        if (!topics.names().contains(asked.topic().text()) && limitOfTopics(session).isPresent()) {
+            topics.deleteSilent(cursors, transition.at());
+            Optional<String> limit = limitOfTopics(session);
+            if (limit.isPresent()) {
+                return Optional.of(new Outcome.QuotaReached(
+                        "limit reached: " + limit.get() + ". Delete some that are no longer used."));
+            }
         }
         return topics.backlog().map(Outcome.BacklogFull::new);
+    }
+
+    /** Returns the limit that keeps a session from creating a topic; empty if none does. */
+    private Optional<String> limitOfTopics(SessionEntry session) {
+        int free = bounds.topics() - topics.names().size();
+        if (free <= 0) {
+            return Optional.of(bounds.topics() + " topics of all callers");
+        }
+        return session.caller()
+                .filter(caller -> topics.creators().hasReachedShare(caller, free))
+                .map(caller -> topics.creators().count(caller) + " topics of caller " + caller + ", which is its share"
+                        + " of " + bounds.topics());
+    }
+
+    TopicUsage usage() {
+        return new TopicUsage(topics.names().size(), bounds.topics(), topics.creators().largest());
     }
 
     /**

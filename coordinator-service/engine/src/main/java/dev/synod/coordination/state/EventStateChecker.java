@@ -13,6 +13,10 @@ record EventStateChecker(SessionTable sessions, LockTable locks, ElectionTable e
         TopicTable topics = publishing.topics();
         var inspection = new TopicsChecker(topics, sessions::isOpen);
         inspection.check();
+        StateChecker.check(
+                topics.creators().isWithin(topics.names()),
+                "only a topic that exists has a creator",
+                topics.names()::toString);
         for (SessionEntry session : sessions.all()) {
             inspection.checkKnown(session.known(), session::toString);
             long own = session.known().vector().of(session.process());

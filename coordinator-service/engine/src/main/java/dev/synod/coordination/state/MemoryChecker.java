@@ -25,7 +25,7 @@ record MemoryChecker(
         for (var cursor : publishing.cursors().all()) {
             sum += cursor.size();
         }
-        return sum + sessions.meter().nameBytes();
+        return sum + sessions.meter().nameBytes() + publishing.topics().creators().bytes();
     }
 
     private long ofSessions() {
@@ -72,7 +72,7 @@ record MemoryChecker(
     }
 
     private long ofRuns() {
-        long bytes = runs.former().bytes() + runs.pauses().bytes();
+        long bytes = runs.former().bytes() + runs.pauses().bytes() + runs.creators().bytes();
         for (JobEntry job : runs.all()) {
             bytes += EntrySizes.job(job.name()) + job.all().stream().mapToLong(runs::size).sum();
         }

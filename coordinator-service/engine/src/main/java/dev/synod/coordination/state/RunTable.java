@@ -14,13 +14,13 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
+import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.FormerNames;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.invariant.InvariantViolation;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +61,13 @@ final class RunTable {
     /** The newest firings of deleted jobs. */
     private final FormerNames<Instant> former;
 
+    private final Creators creators;
+
     RunTable(Quotas quotas, SessionTable sessions) {
         this.quotas = quotas;
         this.sessions = sessions;
         former = new FormerNames<>(quotas.formerNames(), sessions.meter());
+        creators = new Creators(sessions.meter());
         pauses = new JobPauses(sessions.meter());
     }
 
@@ -165,13 +168,9 @@ final class RunTable {
         if (mayHaveRun) {
             return new Outcome.AlreadyClaimed(Optional.empty());
         }
-        Optional<Outcome> refusal = refusal(asked);
+        Optional<Outcome> refusal = refusal(asked).or(() -> job.isEmpty() ? admit(asked) : Optional.empty());
         if (refusal.isPresent()) {
             return refusal.get();
-        }
-        if (job.isEmpty() && jobs.size() >= quotas.runs().jobs() && !deleteLongestIdle()) {
-            return new Outcome.QuotaReached(
-                    "limit reached: " + quotas.runs().jobs() + " jobs with claimed runs, of all callers");
         }
         boolean full = job.filter(entry -> entry.size() >= quotas.runs().runs()).isPresent();
         boolean makesRoom = full || bytes > sessions.meter().limit() / SHARES_OF_RUNS;
@@ -216,17 +215,19 @@ final class RunTable {
         return Outcome.Done::new;
     }
 
-    /** Deletes the job whose last run is the longest ago. Returns false if all jobs have a claimed run. */
-    private boolean deleteLongestIdle() {
-        Optional<JobEntry> longest = jobs.values().stream()
-                .filter(JobEntry::isIdle)
-                .min(Comparator.comparing(JobEntry::changed).thenComparing(JobEntry::name));
-        longest.ifPresent(this::delete);
-        return longest.isPresent();
+    /** Finds a place for a new job, and notes its creator. Returns the refusal if there is no place. */
+    private Optional<Outcome> admit(ClaimRun asked) {
+        Optional<String> caller = sessions.find(asked.session()).flatMap(SessionEntry::caller);
+        var refusal = new JobPlaces(quotas.runs().jobs(), jobs.values(), creators).makeRoom(caller, this::delete);
+        if (refusal.isEmpty()) {
+            creators.created(asked.job().text(), caller);
+        }
+        return refusal;
     }
 
     private void delete(JobEntry job) {
         jobs.remove(job.name().text());
+        creators.removed(job.name().text());
         sessions.meter().work(job.size());
         sessions.meter().shrink(EntrySizes.job(job.name()));
         grow(-job.all().stream().mapToLong(this::size).sum());
@@ -361,6 +362,15 @@ final class RunTable {
         return former;
     }
 
+    Creators creators() {
+        return creators;
+    }
+
+    /** Returns the names of all jobs in order. */
+    Set<String> names() {
+        return jobs.keySet();
+    }
+
     int count() {
         return jobs.size();
     }
@@ -390,6 +400,7 @@ final class RunTable {
             StateChecker.checkPast(job.changed(), applied, () -> "job " + job.name());
         }
         pauses.check(applied);
+        StateChecker.check(creators.isWithin(names()), "only a job that exists has a creator", names()::toString);
         int ofSessions = claimed.values().stream().mapToInt(Set::size).sum();
         int seen = underWay;
         StateInvariant.ONE_RUN.check(underWay == ofSessions, () -> seen + " runs under way, of sessions " + claimed);

@@ -3,6 +3,7 @@ package dev.synod.coordination.state;
 import dev.synod.coordination.Counting;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
+import dev.synod.coordination.event.Creators;
 import java.time.Instant;
 
 /** Writes and reads the tables of a state, in the order in which they need each other. */
@@ -12,9 +13,19 @@ record TablesCodec(
     /** The version of a state that ends with {@link HolderContexts}. {@link Counting} has the earlier ones. */
     private static final int WITH_CONTEXTS = 3;
 
+    /** The version of a state that has {@link Creators} before that, and says whether those contexts follow. */
+    private static final int WITH_CREATORS = 4;
+
     /** Returns the lowest version that can hold these tables, so that earlier releases write the same bytes. */
     int version() {
+        if (hasCreators()) {
+            return WITH_CREATORS;
+        }
         return locks.contexts().isEmpty() ? sessions.meter().counting().version() : WITH_CONTEXTS;
+    }
+
+    private boolean hasCreators() {
+        return !publishing.topics().creators().isEmpty() || !runs.creators().isEmpty();
     }
 
     /**
@@ -23,8 +34,8 @@ record TablesCodec(
      * @throws IllegalArgumentException if no written state begins with it
      */
     static Counting counting(int version) {
-        if (version < Counting.PARTIAL.version() || version > WITH_CONTEXTS) {
-            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_CONTEXTS);
+        if (version < Counting.PARTIAL.version() || version > WITH_CREATORS) {
+            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_CREATORS);
         }
         return version == Counting.PARTIAL.version() ? Counting.PARTIAL : Counting.COMPLETE;
     }
@@ -38,6 +49,11 @@ record TablesCodec(
         publishing.write(out.instant(wall));
         locks.writeLeft(out);
         elections.writeLeft(out);
+        if (hasCreators()) {
+            publishing.topics().creators().write(publishing.topics().names(), out);
+            runs.creators().write(runs.names(), out);
+            out.tag(locks.contexts().isEmpty() ? 0 : 1);
+        }
         locks.contexts().write(locks.all(), out);
     }
 
@@ -52,9 +68,26 @@ record TablesCodec(
         publishing.read(in);
         locks.readLeft(in);
         elections.readLeft(in);
-        if (version == WITH_CONTEXTS) {
+        boolean hasContexts = version == WITH_CONTEXTS;
+        if (version == WITH_CREATORS) {
+            readCreators(in);
+            hasContexts = switch (in.tag()) {
+                case 0 -> false;
+                case 1 -> true;
+                default -> throw Reader.malformed("a tag for the holders' contexts that is not 0 or 1");
+            };
+        }
+        if (hasContexts) {
             locks.contexts().read(locks.all(), in);
         }
         return wall;
+    }
+
+    private void readCreators(Reader in) {
+        publishing.topics().creators().read(publishing.topics().names(), in);
+        runs.creators().read(runs.names(), in);
+        if (!hasCreators()) {
+            throw Reader.malformed("no topic or job with a creator");
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView.Share;
 import dev.synod.coordination.Outcome.LocksUnavailable.Occupied;
 import dev.synod.coordination.SessionView;
+import dev.synod.coordination.TopicUsage;
 import dev.synod.coordination.WaitGraph;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.SilentSession;
@@ -17,7 +18,7 @@ import java.util.List;
  * @param silent the sessions that end soon and hold or lead something, if this node knows them
  */
 public record ApplicationFacts(
-        WaitGraph waits, List<Occupied> awaited, List<JobView> jobs, List<EndingSession> silent) {
+        WaitGraph waits, List<Occupied> awaited, List<JobView> jobs, List<EndingSession> silent, TopicUsage topics) {
 
     private static final int MOST = 1_000;
 
@@ -37,6 +38,7 @@ public record ApplicationFacts(
                 .flatMap(times -> state.session(times.session()).map(view -> new EndingSession(view, times)).stream())
                 .filter(ends -> !ends.session().holds().isEmpty() || !ends.session().candidacies().isEmpty())
                 .toList();
-        return new ApplicationFacts(waits, state.unavailable(awaited).locks(), state.jobs("", "", MOST), ending);
+        return new ApplicationFacts(
+                waits, state.unavailable(awaited).locks(), state.jobs("", "", MOST), ending, state.topicUsage());
     }
 }

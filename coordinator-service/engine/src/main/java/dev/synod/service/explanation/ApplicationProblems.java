@@ -8,16 +8,20 @@ import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome.LocksUnavailable.Occupied;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RunView;
+import dev.synod.coordination.TopicUsage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds problems in what applications do: locks held for long, circles of waits, and jobs that do not run. */
+/** Finds problems in what applications do: long holds, circles of waits, jobs that do not run, too many topics. */
 public final class ApplicationProblems {
 
     /** A lock that others wait for should not be held for longer. */
     public static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
+
+    /** The percentage of the limit of topics from which it is a problem. A caller's share can end at 90. */
+    private static final int MANY_TOPICS = 80;
 
     private ApplicationProblems() {}
 
@@ -38,7 +42,22 @@ public final class ApplicationProblems {
                         .map(pause -> paused(pause, viewer))
                         .or(() -> job.newest().flatMap(run -> ended(job, run, viewer)))
                         .ifPresent(found::add));
+        if (100L * facts.topics().topics() >= (long) MANY_TOPICS * facts.topics().limit()) {
+            found.add(manyTopics(facts.topics()));
+        }
         return found;
+    }
+
+    private static Item manyTopics(TopicUsage usage) {
+        return new Item(
+                "many-topics",
+                Severity.warning,
+                "The cluster has " + usage.topics() + " of at most " + usage.limit() + " topics. Near that limit, new"
+                        + " ones get 429." + usage.largest().map(" Caller %s has created the most."::formatted)
+                                .orElse(""),
+                Optional.of("Put ids into the keys of events, not into the names of topics. Delete unused topics with"
+                        + " DELETE /v1/topics/{topic}."),
+                Optional.empty());
     }
 
     /** Returns nothing if the viewer may read none of the locks. */

@@ -148,6 +148,19 @@ class GoldenStateTest {
     }
 
     @Test
+    void hasCreatorsAndTheContextsOfHoldersInVersion4() throws IOException {
+        var file = FILE.resolveSibling("state-v4.bin");
+        var state = story(Rules.CALLER_SHARES);
+        if (Boolean.getBoolean("synod.write")) {
+            Files.write(file, state.write());
+        }
+        byte[] bytes = Files.readAllBytes(file);
+
+        assertThat(state.write()).isEqualTo(bytes).startsWith(4);
+        assertThat(new Likeness().differences(CoordinationState.read(ByteBuffer.wrap(bytes)), state)).isEmpty();
+    }
+
+    @Test
     void differsOnlyInItsVersionIfItCountsAll() throws IOException {
         byte[] bytes = Files.readAllBytes(FILE);
         bytes[0] = 2;

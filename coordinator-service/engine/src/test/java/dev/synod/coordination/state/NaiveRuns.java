@@ -27,6 +27,7 @@ final class NaiveRuns {
     private final List<RunView> runs = new ArrayList<>();
     final Map<JobName, PauseView> pauses = new LinkedHashMap<>();
     private final Map<JobName, Instant> forgotten = new LinkedHashMap<>();
+    private final Map<JobName, Optional<String>> creators = new LinkedHashMap<>();
     /** Where a run of a job was last claimed or ended. */
     private final Map<JobName, Position> changed = new LinkedHashMap<>();
 
@@ -97,16 +98,8 @@ final class NaiveRuns {
         if (ownsTooMany(asked)) {
             return new Outcome.QuotaReached("");
         }
-        List<JobName> jobs = runs.stream().map(RunView::job).distinct().toList();
-        if (ofJob.isEmpty() && jobs.size() == all.quotas.runs().jobs()) {
-            Optional<JobName> idle = jobs.stream()
-                    .filter(job -> claimed(job).isEmpty())
-                    .min(Comparator.comparing((JobName job) -> changed.getOrDefault(job, Position.ZERO))
-                            .thenComparing(job -> job));
-            if (idle.isEmpty()) {
-                return new Outcome.QuotaReached("");
-            }
-            delete(idle.get());
+        if (ofJob.isEmpty() && !admits(asked)) {
+            return new Outcome.QuotaReached("");
         }
         if (ofJob.size() == all.quotas.runs().runs()) {
             Optional<RunView> oldest = ofJob.reversed().stream()
@@ -119,6 +112,40 @@ final class NaiveRuns {
             forgotten.merge(asked.job(), oldest.get().firing(), (one, two) -> one.isAfter(two) ? one : two);
         }
         return begin(asked, 1, asked.maxAttempts());
+    }
+
+    private boolean admits(ClaimRun asked) {
+        Optional<String> caller = all.session(asked.session()).orElseThrow().caller;
+        int own = createdBy(caller).size();
+        long leftByOthers = all.quotas.runs().jobs() - jobs().stream()
+                .filter(job -> claimed(job).isPresent() && !createdBy(caller).contains(job))
+                .count();
+        boolean isAtShare = caller.isPresent() && own > 0 && 10L * own >= 9 * leftByOthers;
+        if (isAtShare || jobs().size() == all.quotas.runs().jobs()) {
+            Optional<JobName> idle = (isAtShare ? createdBy(caller) : jobs()).stream()
+                    .filter(job -> claimed(job).isEmpty())
+                    .min(Comparator.comparing((JobName job) -> -createdBy(creator(job)).size())
+                            .thenComparing(job -> changed.getOrDefault(job, Position.ZERO))
+                            .thenComparing(job -> job));
+            if (idle.isEmpty()) {
+                return false;
+            }
+            delete(idle.get());
+        }
+        creators.put(asked.job(), caller);
+        return true;
+    }
+
+    private List<JobName> jobs() {
+        return runs.stream().map(RunView::job).distinct().toList();
+    }
+
+    private Optional<String> creator(JobName job) {
+        return creators.getOrDefault(job, Optional.empty());
+    }
+
+    private List<JobName> createdBy(Optional<String> caller) {
+        return jobs().stream().filter(job -> creator(job).equals(caller)).toList();
     }
 
     private Outcome delete(DeleteJob asked) {

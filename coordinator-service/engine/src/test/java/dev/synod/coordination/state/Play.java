@@ -43,7 +43,7 @@ final class Play {
     }
 
     Play(Quotas quotas) {
-        this(quotas, Rules.FIXED_CONTEXTS);
+        this(quotas, Rules.NEWEST);
     }
 
     Play(Quotas quotas, Rules rules) {
