@@ -59,8 +59,8 @@ final class DecreeDelivery {
         return pauses == 0 && nanosLeft > 0;
     }
 
-    /** Whether chosen decrees may remain undelivered in this turn. */
-    boolean isPaused() {
+    /** Whether chosen decrees may remain undelivered in this turn: it is paused, or has had no time for all. */
+    boolean isHeldUp() {
         return pauses > 0 || isBehind;
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ExpiryProposer {
 
-    /** No more ends are proposed while so many sessions, holds and candidacies wait for theirs to be applied. */
+    /** No more ends are proposed while so many sessions and things in them wait for theirs to be applied. */
     private static final int MOST_ENDING = 1_000;
 
     private final Expirations expirations;

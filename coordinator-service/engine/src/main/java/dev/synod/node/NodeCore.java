@@ -114,7 +114,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         maintenance.endTurn();
         state.endTurn();
         reads.applied(consensus.delivery().last());
-        isCaughtUp = consensus.delivery().isPaused()
+        isCaughtUp = consensus.delivery().isHeldUp()
                 ? isCaughtUp && !consensus.chosenThrough().isBelow(announced)
                 : !consensus.delivery().last().isBelow(announced);
         long ended = ports.clock().nanos();
@@ -186,12 +186,12 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 && isOpen()
                 && consensus.isPresiding()
                 && !transfer.isWanted()
-                && !consensus.delivery().isPaused() // clients may know events that are not applied here
+                && !consensus.delivery().isHeldUp() // clients may know events that are not applied here
                 && consensus.freeSlots() > 0;
     }
 
     private boolean isThrottled() {
-        return consensus.isPresiding() && (maintenance.room().isThrottling() || consensus.delivery().isPaused());
+        return consensus.isPresiding() && (maintenance.room().isThrottling() || consensus.delivery().isHeldUp());
     }
 
     private void proposeWaiting() {

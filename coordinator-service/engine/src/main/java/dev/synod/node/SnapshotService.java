@@ -223,7 +223,7 @@ final class SnapshotService {
      */
     Optional<SnapshotContents> endTurn() {
         sender.endTurn();
-        if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isPaused()
+        if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isHeldUp()
                 || waitsForRoom(ports.clock().nanos())) {
             return Optional.empty();
         }

@@ -6,13 +6,16 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.paxos.Message;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,24 +34,28 @@ class ExpiryProposerTest {
         president = table.president();
     }
 
-    private void acquire(SessionId session, int holds) {
-        table.wait(CompletableFuture.allOf(IntStream.range(0, holds)
-                .mapToObj(number -> new Command.Acquire(
-                        new LockName(session.opened().number() + "-" + number),
-                        new HoldName("h"),
-                        new Command.Owner.InSession(session),
-                        LockMode.EXCLUSIVE,
-                        Duration.ZERO,
-                        new Command.Waiting.AtMost(WITHIN),
-                        new AttemptId(1)))
-                .map(command -> president.submit(command, WITHIN))
-                .toArray(CompletableFuture<?>[]::new)));
+    private static Command hold(SessionId session, int number) {
+        return new Command.Acquire(
+                new LockName(session.opened().number() + "-" + number),
+                new HoldName("h"),
+                new Command.Owner.InSession(session),
+                LockMode.EXCLUSIVE,
+                Duration.ZERO,
+                new Command.Waiting.AtMost(WITHIN),
+                new AttemptId(1));
     }
 
-    /** Lets sessions with so many holds expire at once. Returns how many ended together, each time, for 200 ms. */
-    private List<Long> expireTogether(int count, int holds) {
+    private static Command run(SessionId session, int number) {
+        var job = new JobName("job-" + session.opened().number());
+        return new Command.ClaimRun(job, Instant.ofEpochSecond(number), session, "runner", 1);
+    }
+
+    /** Lets sessions that own so much expire at once. Returns how many ended together, each time, for 200 ms. */
+    private List<Long> expireTogether(int count, int owned, BiFunction<SessionId, Integer, Command> take) {
         var sessions = Stream.generate(() -> table.openSession(TTL)).limit(count).toList();
-        sessions.forEach(session -> acquire(session, holds));
+        sessions.forEach(session -> table.wait(CompletableFuture.allOf(IntStream.range(0, owned)
+                .mapToObj(number -> president.submit(take.apply(session, number), WITHIN))
+                .toArray(CompletableFuture<?>[]::new))));
         table.wait(CompletableFuture.allOf(sessions.stream()
                 .map(session -> president.renew(session, state -> true, WITHIN))
                 .toArray(CompletableFuture<?>[]::new)));
@@ -71,12 +78,17 @@ class ExpiryProposerTest {
     /** If each waited for a heartbeat, clients could open sessions faster than they end, until all get 429. */
     @Test
     void largeSessionsEndOneAfterTheOtherWithoutAPause() {
-        assertThat(expireTogether(8, 1_000)).hasSize(8).containsOnly(1L);
+        assertThat(expireTogether(8, 1_000, ExpiryProposerTest::hold)).hasSize(8).containsOnly(1L);
+    }
+
+    @Test
+    void claimedRunsCountAsHoldsDo() {
+        assertThat(expireTogether(3, 1_000, ExpiryProposerTest::run)).containsExactly(1L, 1L, 1L);
     }
 
     @Test
     void smallSessionsEndTogether() {
-        assertThat(expireTogether(100, 1)).containsExactly(100L);
+        assertThat(expireTogether(100, 1, ExpiryProposerTest::hold)).containsExactly(100L);
     }
 
     /** The president waits four patience times for the outcome of its own commands. */

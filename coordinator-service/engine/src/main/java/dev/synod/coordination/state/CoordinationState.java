@@ -241,9 +241,9 @@ public final class CoordinationState {
         return sessions.find(id).map(views::session);
     }
 
-    /** Returns how many holds and candidacies end with a session; 0 if it is not open. */
+    /** Returns how many holds, candidacies and runs end with a session; 0 if it is not open. */
     public int ownedBy(SessionId id) {
-        return sessions.find(id).map(session -> session.holds().size() + session.candidacies().size()).orElse(0);
+        return sessions.find(id).map(it -> it.holds().size() + it.candidacies().size() + runs.claims(id)).orElse(0);
     }
 
     /** Returns where a session ended; empty if it has not, or if that is no longer stored. */

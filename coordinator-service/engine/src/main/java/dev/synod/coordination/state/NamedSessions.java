@@ -71,7 +71,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         Supplier<Outcome> outcome = decide.apply(in(session.id(), asked.command()));
         boolean isUnused = session.holds().isEmpty()
                 && session.candidacies().isEmpty()
-                && !runs.hasClaimed(session.id());
+                && runs.claims(session.id()) == 0;
         if (isUnused && session.id().opened().equals(transition.position())) {
             sessions.remove(session);
             transition.forgetOpening();

@@ -140,7 +140,7 @@ final class RunTable {
     }
 
     private Optional<Outcome> bound(ClaimRun asked) {
-        int claims = claimed.getOrDefault(asked.session(), Set.of()).size();
+        int claims = claims(asked.session());
         long more = EntrySizes.claim(asked.runner(), asked.session(), sessions.meter().counting())
                 + EntrySizes.job(asked.job());
         return sessions.ownedReached(new Owner.InSession(asked.session()), session -> claims + 1, "claimed runs")
@@ -350,8 +350,9 @@ final class RunTable {
         }
     }
 
-    boolean hasClaimed(SessionId session) {
-        return claimed.containsKey(session);
+    /** Returns how many runs a session has claimed and not finished. */
+    int claims(SessionId session) {
+        return claimed.getOrDefault(session, Set.of()).size();
     }
 
     Iterable<JobEntry> all() {
