@@ -46,6 +46,7 @@ public final class LockCommand extends InstanceCommand {
             index = "1..*",
             arity = "1..*",
             paramLabel = "COMMAND",
+            preprocessor = CommandSeparatorCheck.class,
             description = "after --: the command and its arguments")
     private List<String> command = List.of();
 
