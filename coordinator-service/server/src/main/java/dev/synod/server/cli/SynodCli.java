@@ -101,7 +101,18 @@ public final class SynodCli {
                     parsed.asCommandLineList().getLast(),
                     "an argument has characters that this locale cannot read. Use UTF-8, and set LC_ALL=C.UTF-8");
         }
+        parsed.asCommandLineList().forEach(SynodCli::refuseEmptyArguments);
         return new CommandLine.RunLast().execute(parsed);
+    }
+
+    /** An empty name would change the path of a request. Lists are exempt: a command may need an empty argument. */
+    private static void refuseEmptyArguments(CommandLine verb) {
+        for (var argument : verb.getParseResult().matchedPositionals()) {
+            if (!argument.isMultiValue() && argument.originalStringValues().contains("")) {
+                throw new ParameterException(
+                        verb, argument.paramLabel() + " is empty. If it comes from a variable, check that it is set");
+            }
+        }
     }
 
     /** Matches a token of {@code synod token}, and the value of a mistyped token option: logs keep what is printed. */
