@@ -92,8 +92,10 @@ public final class SynodCli {
 
     private static int execute(CommandLine.ParseResult parsed) {
         // With --help, the parser lets an unknown verb pass.
-        if (!parsed.unmatched().isEmpty()) {
-            throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+        for (var verb : parsed.asCommandLineList()) {
+            if (Verbs.takesOnlyVerbs(verb) && !verb.getUnmatchedArguments().isEmpty()) {
+                throw new UnmatchedArgumentException(verb, verb.getUnmatchedArguments());
+            }
         }
         // Java has replaced such bytes with U+FFFD. A command would get question marks, which a shell expands.
         if (parsed.originalArgs().stream().anyMatch(argument -> argument.contains("\uFFFD"))) {
@@ -123,7 +125,7 @@ public final class SynodCli {
         var line = wrong.getCommandLine();
         var name = line.getCommandSpec().qualifiedName();
         PrintWriter out = line.getErr();
-        var message = line.getParent() == null
+        var message = Verbs.takesOnlyVerbs(line)
                         && wrong instanceof UnmatchedArgumentException unmatched
                         && !unmatched.isUnknownOption()
                 ? "there is no verb '" + unmatched.getUnmatched().getFirst() + "'"

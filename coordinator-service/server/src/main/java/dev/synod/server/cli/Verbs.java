@@ -22,6 +22,7 @@ import dev.synod.server.cli.doctor.DoctorCommand;
 import dev.synod.server.cli.lease.LeadCommand;
 import dev.synod.server.cli.lease.LockCommand;
 import dev.synod.server.cli.webhook.WebhookCommand;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine;
@@ -73,10 +74,15 @@ record Verbs(SnapshotTools backups) implements CommandLine.IFactory {
         var typed = CLASSES.get(name);
         if (typed == null || typed == CompletionCommand.class) {
             CLASSES.forEach(line::addSubcommand);
-            line.addSubcommand("help", new CommandLine.HelpCommand());
+            line.addSubcommand("help", HelpCommand.class);
         } else {
             line.addSubcommand(name, typed);
         }
+    }
+
+    /** Whether the next word can only be a verb, as after {@code members}. After {@code locks}, it may be a name. */
+    static boolean takesOnlyVerbs(CommandLine line) {
+        return !line.getSubcommands().isEmpty() && line.getCommandSpec().positionalParameters().isEmpty();
     }
 
     @Override
@@ -87,5 +93,14 @@ record Verbs(SnapshotTools backups) implements CommandLine.IFactory {
         return type == RestoreCommand.class
                 ? type.cast(new RestoreCommand(backups))
                 : CommandLine.defaultFactory().create(type);
+    }
+
+    /** The names of all verbs, for the completion. */
+    static final class Names implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return CLASSES.keySet().iterator();
+        }
     }
 }

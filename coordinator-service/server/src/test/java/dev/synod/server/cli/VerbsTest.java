@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -68,7 +69,7 @@ class VerbsTest {
 
     /** The launcher turns {@code help VERB} into {@code VERB --help}. */
     @ParameterizedTest
-    @ValueSource(strings = {"nonsense", "nonsense --help", "nonsense -h", "nonsense --url=x"})
+    @ValueSource(strings = {"nonsense", "nonsense --help", "nonsense -h", "nonsense --url=x", "help nonsense"})
     void anUnknownVerbIsAUsageError(String line) {
         var said = new StringWriter();
 
@@ -85,5 +86,31 @@ class VerbsTest {
 
         assertThat(all.setOut(new PrintWriter(said)).execute(line.split(" "))).isZero();
         assertThat(said.toString()).contains("Usage: synod");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"members bogus", "members bogus --help", "members -h bogus", "help members bogus"})
+    void anUnknownVerbAfterAKnownOneIsAUsageError(String line) {
+        var said = new StringWriter();
+
+        int exitCode = all.setErr(new PrintWriter(said)).execute(line.split(" "));
+
+        assertThat(exitCode).isEqualTo(2);
+        assertThat(said.toString()).startsWith("synod members: there is no verb 'bogus'").contains("add | remove");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "help members, members",
+        "help members add, members add",
+        "help locks break, locks break",
+        "help why lock, why",
+        "server --synod.node.id=1 --help, server"
+    })
+    void theHelpIsThatOfTheLastVerb(String line, String verb) {
+        var said = new StringWriter();
+
+        assertThat(all.setOut(new PrintWriter(said)).execute(line.split(" "))).isZero();
+        assertThat(said.toString()).startsWith("Usage: synod " + verb + " [-hV]");
     }
 }

@@ -55,7 +55,16 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"install --help, install", "build -h, build", "image --help, image", "help install, install"})
+    @CsvSource({
+        "install --help, install",
+        "build -h, build",
+        "image --help, image",
+        "help install, install",
+        "help install now, install",
+        "build now --help, build",
+        "help version, version",
+        "help java-home, java-home"
+    })
     void explainsItsOwnVerbsWithoutRunningThem(String line, String verb) throws IOException, InterruptedException {
         tool("mvn", "#!/bin/sh\nexit 1\n");
 
@@ -85,6 +94,10 @@ class LauncherTest {
         Files.createFile(target.resolve("synod-server-0.1.0.jar"));
 
         assertThat(synod("help", "locks").said().strip()).endsWith("synod-server-0.1.0.jar locks --help");
+        assertThat(synod("help", "members", "add").said().strip()).endsWith(".jar members add --help");
+        assertThat(synod("help", "snapshot", "--").said().strip())
+                .as("after --, the verb would run, and take --help as the name of its file")
+                .endsWith(".jar snapshot --help");
     }
 
     @Test
