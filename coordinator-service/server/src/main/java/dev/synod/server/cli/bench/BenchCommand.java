@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,6 +69,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "WORKLOAD",
+            completionCandidates = Workloads.class,
             description = "what to measure (default: all workloads, one after the other)")
     private List<String> workloads = List.of();
 
@@ -234,5 +237,14 @@ public final class BenchCommand implements Callable<Integer> {
     private void tell(String what) {
         spec.commandLine().getErr().println("synod: bench: " + what);
         spec.commandLine().getErr().flush();
+    }
+
+    /** The values of WORKLOAD, for the completion. */
+    static final class Workloads implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(Workload.values()).map(Workload::toString).iterator();
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,7 +35,11 @@ public final class WhyCommand extends PrintingCommand {
     private static final List<String> KINDS = List.of("lock", "election", "job");
     private static final Duration WITHIN = Duration.ofSeconds(10);
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "lock, election or job")
+    @Parameters(
+            index = "0",
+            paramLabel = "KIND",
+            completionCandidates = Kinds.class,
+            description = "lock, election or job")
     private String kind = "";
 
     @Parameters(index = "1", paramLabel = "NAME", description = "its name")
@@ -87,5 +92,14 @@ public final class WhyCommand extends PrintingCommand {
                     text.append(terminal.wrapped("  → ", remedy).replace("\n  → ", "\n    ")).append('\n'));
         });
         return text.toString();
+    }
+
+    /** The values of KIND, for the completion. */
+    static final class Kinds implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return KINDS.iterator();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.server.cli.output;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,11 +13,13 @@ import tools.jackson.databind.JsonNode;
 public final class OutputOptions {
 
     private static final String JSON = "json";
+    private static final List<String> FORMATS = List.of("table", JSON);
 
     @Option(
             names = "--output",
             paramLabel = "FORMAT",
             defaultValue = "table",
+            completionCandidates = Formats.class,
             description = "table or json (default ${DEFAULT-VALUE})")
     private String format = "table";
 
@@ -25,7 +28,7 @@ public final class OutputOptions {
 
     /** Refuses an unknown format. A verb calls this before it begins its work. */
     public void check() {
-        if (!List.of("table", JSON).contains(format)) {
+        if (!FORMATS.contains(format)) {
             throw new ParameterException(verb.commandLine(), "--output must be table or json");
         }
     }
@@ -44,5 +47,14 @@ public final class OutputOptions {
             out.print(text.get());
         }
         out.flush();
+    }
+
+    /** The values of the option, for the completion. */
+    static final class Formats implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return FORMATS.iterator();
+        }
     }
 }
