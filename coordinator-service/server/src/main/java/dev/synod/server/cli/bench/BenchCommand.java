@@ -53,7 +53,7 @@ import tools.jackson.databind.json.JsonMapper;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "  0:measured",
-            "  1:all requests of a measurement were refused, or failed",
+            "  1:all requests of a measurement were refused or failed, or the file of --plot cannot be written",
             " 69:an instance did not answer",
             " 77:an instance refused the clients; the message says why",
             "143:stopped"
@@ -171,8 +171,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private int measure(List<Workload> wanted, BenchClients group, InstanceClient first)
-            throws InterruptedException, IOException {
+    private int measure(List<Workload> wanted, BenchClients group, InstanceClient first) throws InterruptedException {
         boolean isTable = !output.isJson();
         var before = CommandTimes.of(first);
         var results = new ArrayList<WorkloadResult>();
@@ -185,10 +184,20 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var inside = CommandTimes.of(first).since(before);
         print(isTable ? explain(inside, first) : json(results, inside) + "\n");
-        if (plot.isPresent()) {
-            Files.writeString(plot.get(), Plots.of(results, clients));
+        boolean isPlotted = plot.isEmpty() || writePlots(plot.get(), results);
+        return isPlotted && results.stream().allMatch(WorkloadResult::isMeasured) ? 0 : ExitCode.FAILED;
+    }
+
+    /** Returns false if it fails. An {@link IOException} would mean that an instance did not answer. */
+    private boolean writePlots(Path file, List<WorkloadResult> results) {
+        try {
+            Files.writeString(file, Plots.of(results, clients));
+            return true;
+        } catch (IOException unwritable) {
+            tell("cannot write the charts to " + file + ": " + unwritable.getMessage()
+                    + ". The printed results are complete. For charts, name another file in --plot");
+            return false;
         }
-        return results.stream().allMatch(WorkloadResult::isMeasured) ? 0 : ExitCode.FAILED;
     }
 
     private WorkloadResult measure(Workload workload, BenchClients group) throws InterruptedException {
