@@ -74,6 +74,15 @@ class LauncherTest {
         assertThat(help.said().lines()).singleElement().asString().startsWith("  ./synod " + verb + " ");
     }
 
+    /** Maven's settings may put its local repository anywhere. */
+    @Test
+    void doesNotGuessWhereMavenInstalls() throws IOException, InterruptedException {
+        tool("mvn", "#!/bin/sh\n");
+
+        assertThat(synod("install").said()).contains("is now in Maven's repository").doesNotContain(".m2");
+        assertThat(synod("help", "install").said()).doesNotContain(".m2");
+    }
+
     @Test
     void findsItsCheckoutThroughALink() throws IOException, InterruptedException {
         var link = Files.createSymbolicLink(tools.resolve("synod"), tools.relativize(checkout.resolve("synod")));
