@@ -187,6 +187,19 @@ class ProblemsTest {
         });
     }
 
+    /** A voter with a new disk connects only to the president, so a follower cannot tell it from one that is down. */
+    @Test
+    void aFollowerSaysThatAVoterWithoutAConnectionMayHaveANewDiskAndWhomToAsk() {
+        var followers = people.table().others(people.table().president());
+        people.table().loseDisk(followers.getFirst().status().self());
+        people.advance(Duration.ofSeconds(15));
+
+        assertThat(people.problems(followers.getLast(), ReadAccess.ALL)).singleElement().satisfies(problem -> {
+            assertThat(problem.code()).isEqualTo("node-silent");
+            assertThat(problem.remedy().orElseThrow()).contains("its disk may be new", "synod doctor --url");
+        });
+    }
+
     @Test
     void aVoterWithANewDiskIsNotCountedAsAnObserver() {
         var emptied = people.table().others(people.table().president()).getFirst().status().self();

@@ -44,6 +44,11 @@ public final class NodeProblems {
 
     private static final String UNCONNECTED = ": it is down, cut off, or does not vote.";
 
+    /** A voter with a new disk connects only to the node that it learns from. To the others, it seems to be down. */
+    private static final String START_OR_ASK_IT = "If it is down, read why in the last lines of its log, and start it"
+            + " with the same data. If it runs, its disk may be new: run synod doctor --url with that node's address,"
+            + " and check the network between the nodes.";
+
     private static final String CATCH_UP =
             "Wait until it has caught up. If it does not, check its network and its disk.";
 
@@ -203,7 +208,7 @@ public final class NodeProblems {
             boolean isUnconnected = node.lacksConnection(peer.id(), connected);
             boolean isUnheard = presides && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
             if (isUnconnected && !presides) {
-                add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START);
+                add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START_OR_ASK_IT);
             } else if (isUnconnected || isUnheard) {
                 add(peer, "node-silent", " does not answer node " + node.self() + ".", START);
             } else if (peer.failsToVote()) {
