@@ -50,7 +50,7 @@ public final class SnapshotCommand extends InstanceCommand {
         }
         var download = instance().download("/v1/cluster/snapshot", WITHIN);
         if (!download.ok()) {
-            download.reply().orRefuse();
+            throw download.reply().refusal();
         }
         if (!download.digest().equals(Optional.of(download.ownDigest()))) {
             return failed("the snapshot was damaged on the way (wrong Repr-Digest). Try again");

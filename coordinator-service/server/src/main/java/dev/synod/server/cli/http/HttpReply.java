@@ -32,9 +32,14 @@ public record HttpReply(int status, String body) {
      */
     public HttpReply orRefuse() {
         if (!ok()) {
-            throw new RefusedException(status, summary());
+            throw refusal();
         }
         return this;
+    }
+
+    /** The exception for a reply that is not a success. */
+    public RefusedException refusal() {
+        return new RefusedException(status, summary());
     }
 
     /** An instance refused a request. The message is the reply's {@link #summary}. */
