@@ -14,10 +14,12 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
@@ -27,7 +29,28 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReactorCalls {
 
+    /** How many subscriptions may wait for Synod at the same time. Further ones wait for a thread first. */
+    private static final int MOST_WAITING = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
+
+    private static final int IDLE_SECONDS = 60;
+
+    /**
+     * The threads in which subscriptions wait for a lease. Reactor's shared ones are only ten for each core. If waiters
+     * took them all, the holder could neither finish its work nor release the lock for which they wait.
+     */
+    private static final Scheduler WAITING = waitingThreads();
+
     private ReactorCalls() {}
+
+    /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
+    private static Scheduler waitingThreads() {
+        var threads = new CustomizableThreadFactory("synod-waits-");
+        threads.setDaemon(true);
+        var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
+                MOST_WAITING, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
+        scheduler.init();
+        return scheduler;
+    }
 
     static Object call(LeaseInvocation guard, MethodInvocation invocation) {
         var first = (ProxyMethodInvocation) invocation;
@@ -88,7 +111,7 @@ final class ReactorCalls {
         Flux<Object> run() {
             var entered = Mono.fromCallable(this::enter);
             var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
-            return onItsThread(entered)
+            return onItsThread(entered, WAITING)
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get()) : refused())
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
@@ -99,8 +122,8 @@ final class ReactorCalls {
         }
 
         /** Asking Synod blocks, which is not allowed in the threads of an event loop. */
-        private <T> Mono<T> onItsThread(Mono<T> work) {
-            return guard.source().waits() ? work.subscribeOn(Schedulers.boundedElastic()) : work;
+        private <T> Mono<T> onItsThread(Mono<T> work, Scheduler threads) {
+            return guard.source().waits() ? work.subscribeOn(threads) : work;
         }
 
         private Optional<Lease> enter() {
@@ -184,8 +207,12 @@ final class ReactorCalls {
             return granted == null
                     ? Mono.empty()
                     : ReactiveTransactionEnd.afterCompletion(status -> commits.ended()
-                            .then(onItsThread(Mono.fromRunnable(
-                                    () -> guard.leave(granted, result.after(status), transaction.end())))));
+                            .then(leave(granted, result.after(status))));
+        }
+
+        private Mono<Void> leave(Lease granted, WorkResult result) {
+            Mono<Void> left = Mono.fromRunnable(() -> guard.leave(granted, result, transaction.end()));
+            return onItsThread(left, Schedulers.boundedElastic());
         }
     }
 
