@@ -33,6 +33,8 @@ final class PersistentRelease {
 
     /** Sends the request in this thread, and repeats it in others. Returns Synod's answer if it was over before. */
     Optional<SynodException.Refused> now() {
+        // The flag was meant for the work. It would close the connection, and a shutdown does not wait for a repeat.
+        boolean wasInterrupted = Thread.interrupted();
         try {
             request.run();
         } catch (RuntimeException e) {
@@ -41,6 +43,10 @@ final class PersistentRelease {
             }
             if (active.isAlive()) {
                 again(e);
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
         return Optional.empty();

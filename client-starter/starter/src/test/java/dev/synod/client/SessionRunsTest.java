@@ -9,6 +9,7 @@ import dev.synod.api.Run;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,24 @@ class SessionRunsTest {
 
         assertThat(claim()).isPresent();
         assertThat(claim()).isEmpty();
+    }
+
+    /** As at a shutdown. A later request would find the session closed, and another process would repeat the run. */
+    @Test
+    void anInterruptedThreadReportsItsOutcomeAtOnceAndStaysInterrupted() {
+        var wasCutOff = new AtomicBoolean(true);
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> {
+            wasCutOff.set(Thread.currentThread().isInterrupted());
+            return run(Run.State.succeeded);
+        });
+        var run = claim().orElseThrow();
+        Thread.currentThread().interrupt();
+
+        run.succeeded();
+
+        assertThat(Thread.interrupted()).describedAs("the flag afterwards").isTrue();
+        assertThat(wasCutOff).describedAs("an interrupt closes the connection").isFalse();
     }
 
     @Test
