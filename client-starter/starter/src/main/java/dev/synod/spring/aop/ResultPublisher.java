@@ -50,7 +50,7 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
             TransactionEnd.afterCommit(new Runnable() {
                 @Override
                 public void run() {
-                    how.events().get().publish(topic, publication);
+                    publish(publication);
                 }
 
                 @Override
@@ -58,6 +58,18 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
                     return Call.this.toString();
                 }
             });
+        }
+
+        /** The work is done, so its event is due even in an interrupted thread, whose connection would close. */
+        private void publish(Publication publication) {
+            boolean wasInterrupted = Thread.interrupted();
+            try {
+                how.events().get().publish(topic, publication);
+            } finally {
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
         }
 
         @Override
