@@ -5,7 +5,6 @@ import dev.synod.client.LeaseLostException;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.transaction.TransactionEnd;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,6 +14,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.support.AopUtils;
 
 /**
  * Runs the calls of one method under a lease. Without a lease, a call does what the annotation's {@code otherwise}
@@ -151,12 +151,10 @@ record LeaseInvocation(
         };
     }
 
+    /** Calls the fallback as Spring calls the method itself, which makes a publisher of a suspending function. */
     private @Nullable Object fallBack(MethodInvocation invocation) throws Throwable {
-        try {
-            return fallback.orElseThrow().invoke(invocation.getThis(), invocation.getArguments());
-        } catch (InvocationTargetException e) {
-            throw e.getTargetException();
-        }
+        return AopUtils.invokeJoinpointUsingReflection(
+                invocation.getThis(), fallback.orElseThrow(), invocation.getArguments());
     }
 
     /** Interrupts the thread of a call while the call runs, never later. */
