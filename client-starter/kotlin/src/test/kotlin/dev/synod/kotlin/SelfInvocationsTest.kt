@@ -1,5 +1,6 @@
 package dev.synod.kotlin
 
+import dev.synod.spring.CausalEvent
 import dev.synod.spring.DistributedLock
 import dev.synod.spring.boot.SynodAutoConfiguration
 import kotlinx.coroutines.Job
@@ -21,6 +22,9 @@ class SelfInvocationsTest {
 
     @Test
     fun aJobThatGoesOn() = assertRefused(Launching::class.java, "returns Job, and nobody can tell when its work is over")
+
+    @Test
+    fun anEventOfASuspendingFunctionWithoutResult() = assertRefused(Silent::class.java, "nothing to publish")
 
     @Test
     fun ofAnotherBeanTheyAreAllowed() {
@@ -58,6 +62,11 @@ class SelfInvocationsTest {
     open class Launching {
         @DistributedLock("reports")
         open fun run(): Job = Job()
+    }
+
+    open class Silent {
+        @CausalEvent(topic = "sales")
+        open suspend fun sell() = delay(1)
     }
 
     open class Others {

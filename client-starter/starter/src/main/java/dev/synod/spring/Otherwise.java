@@ -4,7 +4,10 @@ import dev.synod.client.LockUnavailableException;
 
 /** What a call does if it may not run in this process now, because another process leads or holds the lock. */
 public enum Otherwise {
-    /** It does nothing. It returns null, an empty Optional, or a stage or publisher that completes without a value. */
+    /**
+     * It does nothing. It returns null, an empty Optional, or a stage or publisher that completes without a value. In
+     * Kotlin, declare a nullable return type if a caller uses the result.
+     */
     SKIP,
     /** It throws {@link NotLeaderException} or {@link LockUnavailableException}. */
     FAIL,

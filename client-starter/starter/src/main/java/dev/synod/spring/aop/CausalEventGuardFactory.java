@@ -6,12 +6,16 @@ import dev.synod.spring.CausalEvent;
 import dev.synod.spring.transaction.CommitQueue;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Creates the guards of methods with {@link CausalEvent}. */
@@ -35,8 +39,8 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
         if (annotation == null) {
             throw new IllegalArgumentException("not @CausalEvent: " + method);
         }
-        requireResult(method);
         var end = CallEnd.of(method, target);
+        requireResult(method, end);
         var type = texts.constant(annotation.type(), method);
         if (type.length() > LONGEST_TYPE) {
             throw new MisusedAnnotationException(
@@ -54,8 +58,12 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
         return new CausalEventGuard(publishing, end, threads);
     }
 
-    private static void requireResult(Method method) {
-        if (method.getReturnType() == void.class) {
+    private static void requireResult(Method method, CallEnd end) {
+        var returned = new MethodParameter(method, -1); // knows what a suspending function returns
+        var parts = ResolvableType.forMethodParameter(returned).resolveGenerics(Object.class);
+        boolean endsEmpty = !end.isOnReturn() && !KotlinDetector.isSuspendingFunction(method)
+                && List.of(parts).equals(List.of(Void.class));
+        if (returned.getParameterType() == void.class || endsEmpty) {
             throw new MisusedAnnotationException(
                     method,
                     "is @CausalEvent but returns nothing, so there is nothing to publish",

@@ -80,6 +80,7 @@ class MisuseTest {
                 of(Unscheduled.class, Unscheduled::new, "with no @Scheduled"),
                 of(Delayed.class, Delayed::new, "fixedDelay"),
                 of(FencedByNothing.class, FencedByNothing::new, "is @Fenced, but nothing checks its token"),
+                of(TellsNothingLater.class, TellsNothingLater::new, "returns nothing, so there is nothing to publish"),
                 of(TellsNothing.class, TellsNothing::new, "returns nothing, so there is nothing to publish"),
                 of(TellsNobodyWhen.class, TellsNobodyWhen::new, "returns Stream, and nobody can tell when"),
                 of(BeginsSeveral.class, BeginsSeveral::new, "returns List<CompletableFuture<Long>>, and"),
@@ -296,6 +297,14 @@ class MisuseTest {
     static class FencedByNothing {
         @Fenced
         public void run() {}
+    }
+
+    static class TellsNothingLater {
+
+        @CausalEvent(topic = "sales")
+        public CompletableFuture<Void> sell() {
+            return CompletableFuture.allOf();
+        }
     }
 
     static class TellsNothing {
