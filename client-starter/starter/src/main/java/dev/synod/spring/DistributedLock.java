@@ -82,7 +82,10 @@ public @interface DistributedLock {
      */
     String lockDelay() default "0s";
 
-    /** How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds. */
+    /**
+     * How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds. If more
+     * than 1,000 reactive or suspending calls wait at once, the others first wait for a thread.
+     */
     String waitAtMost() default "5s";
 
     /** What a call does if the lock is not free in time. Default: it throws {@code LockUnavailableException}. */
