@@ -5,6 +5,6 @@ import java.util.Optional;
 /**
  * How many topics there are, and how many there may be.
  *
- * @param largest the caller that has created the most of them; empty if no topic's creator is known
+ * @param largest the caller that has created more than half of them, if one is known to have
  */
 public record TopicUsage(int topics, int limit, Optional<String> largest) {}

@@ -74,9 +74,9 @@ public final class Creators {
         return count(caller) > 0 && count(caller) >= (long) FOR_EACH_FREE * free;
     }
 
-    /** Returns the caller that has created the most entries. */
-    public Optional<String> largest() {
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    /** Returns the caller that has created more than half of all {@code entries}, if one is known to have. */
+    public Optional<String> ofMost(int entries) {
+        return counts.keySet().stream().filter(caller -> 2L * count(caller) > entries).findFirst();
     }
 
     public boolean isEmpty() {

@@ -68,11 +68,11 @@ public final class TopicTable {
     private final SequencedMap<String, TopicEntry> bySilence = new LinkedHashMap<>();
 
     private final SpareEvents spare;
+    private final Creators creators;
 
     /** The last sequences of deleted topics. */
     private final FormerNames<Long> former;
 
-    private final Creators creators;
     private int mayTrim = TRIMMED_AT_ONCE;
     private Window window;
     private Optional<Position> archived = Optional.empty();
@@ -94,7 +94,6 @@ public final class TopicTable {
 
     /** How many events and bytes each topic keeps. */
     public record Window(int events, long bytes) {
-
         public static final Window STANDARD = new Window(10_000, 16L << 20);
     }
 
@@ -117,16 +116,17 @@ public final class TopicTable {
 
     /**
      * Deletes the topic that has been silent for the longest time, if that is at least {@link #SILENCE}, it has no
-     * cursor, and no archive needs its events.
+     * cursor, and no archive needs its events. Returns whether there was one.
      */
-    public void deleteSilent(CursorTable cursors, Instant now) {
-        bySilence.values().stream()
+    public boolean deleteSilent(CursorTable cursors, Instant now) {
+        var silent = bySilence.values().stream()
                 .limit(LOOKED_AT)
                 .takeWhile(entry -> !entry.events().getLast().publishedAt().plus(SILENCE).isAfter(now))
                 .filter(entry -> cursors.firstOf(entry.name()).isEmpty())
                 .filter(entry -> archived.isEmpty() || entry.unarchivedBytes() == 0)
-                .findFirst()
-                .ifPresent(entry -> delete(entry.name()));
+                .findFirst();
+        silent.ifPresent(entry -> delete(entry.name()));
+        return silent.isPresent();
     }
 
     /** Deletes a topic with its events. */

@@ -189,9 +189,10 @@ final class EventPublisher {
     }
 
     private Optional<Outcome> bound(Command.Publish asked, SessionEntry session, Transition transition) {
-        if (!topics.names().contains(asked.topic().text()) && limitOfTopics(session).isPresent()) {
-            topics.deleteSilent(cursors, transition.at());
-            Optional<String> limit = limitOfTopics(session);
+        if (!topics.names().contains(asked.topic().text()) && limitOfTopics(session.caller()).isPresent()) {
+            // Any caller may have the place of a silent topic: that leaves as many free places as before.
+            boolean replaces = topics.deleteSilent(cursors, transition.at());
+            Optional<String> limit = limitOfTopics(replaces ? Optional.empty() : session.caller());
             if (limit.isPresent()) {
                 return Optional.of(new Outcome.QuotaReached(
                         "limit reached: " + limit.get() + ". Delete some that are no longer used."));
@@ -200,20 +201,20 @@ final class EventPublisher {
         return topics.backlog().map(Outcome.BacklogFull::new);
     }
 
-    /** Returns the limit that keeps a session from creating a topic; empty if none does. */
-    private Optional<String> limitOfTopics(SessionEntry session) {
+    /** Returns the limit that keeps a caller from creating a topic; empty if none does. */
+    private Optional<String> limitOfTopics(Optional<String> known) {
         int free = bounds.topics() - topics.names().size();
         if (free <= 0) {
             return Optional.of(bounds.topics() + " topics of all callers");
         }
-        return session.caller()
-                .filter(caller -> topics.creators().hasReachedShare(caller, free))
+        return known.filter(caller -> topics.creators().hasReachedShare(caller, free))
                 .map(caller -> topics.creators().count(caller) + " topics of caller " + caller + ", which is its share"
                         + " of " + bounds.topics());
     }
 
     TopicUsage usage() {
-        return new TopicUsage(topics.names().size(), bounds.topics(), topics.creators().largest());
+        int count = topics.names().size();
+        return new TopicUsage(count, bounds.topics(), topics.creators().ofMost(count));
     }
 
     /**

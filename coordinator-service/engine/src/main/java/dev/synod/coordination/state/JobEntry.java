@@ -91,6 +91,11 @@ final class JobEntry {
         return changed;
     }
 
+    /** Returns the wall-clock time at which the run of its newest firing was claimed. */
+    Instant lastClaimedAt() {
+        return runs.lastEntry().getValue().claimedAt();
+    }
+
     /** Returns the newest firing that it had, or that an earlier job of this name had. */
     Instant newestFiring() {
         Instant newest = runs.lastKey();

@@ -2,10 +2,10 @@ package dev.synod.coordination.state;
 
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.event.Creators;
+import dev.synod.coordination.event.TopicTable;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,8 +13,9 @@ import java.util.function.Consumer;
  * Decides which job gives its place to a new one. Only an idle job does: one without a claimed run.
  *
  * @param limit how many jobs there may be
+ * @param now the wall-clock time of the decree
  */
-record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators) {
+record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators, Instant now) {
 
     private static final Comparator<JobEntry> LONGEST_IDLE =
             Comparator.comparing(JobEntry::changed).thenComparing(JobEntry::name);
@@ -22,7 +23,7 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators) {
     /** Deletes a job if a new one of this caller needs its place. Returns the refusal if there is no place. */
     Optional<Outcome> makeRoom(Optional<String> caller, Consumer<JobEntry> delete) {
         if (caller.filter(this::hasReachedShare).isPresent()) {
-            var own = jobs.stream().filter(job -> job.isIdle() && creator(job).equals(caller)).min(LONGEST_IDLE);
+            var own = longestIdleOf(caller.get());
             own.ifPresent(delete);
             return refusal(own, creators.count(caller.get()) + " jobs with claimed runs, of caller " + caller.get()
                     + ", which is its share of " + limit);
@@ -30,7 +31,7 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators) {
         if (jobs.size() < limit) {
             return Optional.empty();
         }
-        var idle = idleOfLargestCaller();
+        var idle = leastNeeded();
         idle.ifPresent(delete);
         return refusal(idle, limit + " jobs with claimed runs, of all callers");
     }
@@ -48,12 +49,17 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators) {
         return creators.hasReachedShare(caller, limit - (int) taken);
     }
 
-    /** The jobs whose creator is not known count as those of one caller. */
-    private Optional<JobEntry> idleOfLargestCaller() {
-        Map<Optional<String>, Integer> counts = new LinkedHashMap<>();
-        jobs.forEach(job -> counts.merge(creator(job), 1, Integer::sum));
-        Comparator<JobEntry> largestFirst = Comparator.comparingInt(job -> -counts.getOrDefault(creator(job), 0));
-        return jobs.stream().filter(JobEntry::isIdle).min(largestFirst.thenComparing(LONGEST_IDLE));
+    /** A caller that names new jobs without end would else push out all others, which run less often. */
+    private Optional<JobEntry> leastNeeded() {
+        var oldest = jobs.stream().filter(JobEntry::isIdle).min(LONGEST_IDLE);
+        return oldest.filter(job -> !job.lastClaimedAt().plus(TopicTable.SILENCE).isAfter(now))
+                .or(() -> creators.ofMost(jobs.size()).flatMap(this::longestIdleOf))
+                .or(() -> oldest);
+    }
+
+    private Optional<JobEntry> longestIdleOf(String caller) {
+        var own = Optional.of(caller);
+        return jobs.stream().filter(job -> job.isIdle() && creator(job).equals(own)).min(LONGEST_IDLE);
     }
 
     private Optional<String> creator(JobEntry job) {

@@ -79,8 +79,7 @@ public record Quotas(
     /**
      * The limits for runs of jobs.
      *
-     * @param jobs how many jobs are stored. For a new one, the job is deleted whose last run is the longest ago, unless
-     *     all have a claimed run
+     * @param jobs how many jobs are stored. For a new one, {@link JobPlaces} deletes one without a claimed run
      * @param runs how many runs of one job are stored; the oldest firings are forgotten first, but no run in progress
      */
     public record OfRuns(int jobs, int runs) {

@@ -168,7 +168,7 @@ final class RunTable {
         if (mayHaveRun) {
             return new Outcome.AlreadyClaimed(Optional.empty());
         }
-        Optional<Outcome> refusal = refusal(asked).or(() -> job.isEmpty() ? admit(asked) : Optional.empty());
+        var refusal = refusal(asked).or(() -> job.isEmpty() ? admit(asked, transition.at()) : Optional.empty());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -216,9 +216,9 @@ final class RunTable {
     }
 
     /** Finds a place for a new job, and notes its creator. Returns the refusal if there is no place. */
-    private Optional<Outcome> admit(ClaimRun asked) {
+    private Optional<Outcome> admit(ClaimRun asked, Instant now) {
         Optional<String> caller = sessions.find(asked.session()).flatMap(SessionEntry::caller);
-        var refusal = new JobPlaces(quotas.runs().jobs(), jobs.values(), creators).makeRoom(caller, this::delete);
+        var refusal = new JobPlaces(quotas.runs().jobs(), jobs.values(), creators, now).makeRoom(caller, this::delete);
         if (refusal.isEmpty()) {
             creators.created(asked.job().text(), caller);
         }

@@ -110,7 +110,7 @@ class CallerSharesTest {
 
         assertThat(problems()).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo("many-topics");
-            assertThat(problem.text()).contains("81 of at most 101 topics", "Caller greedy has created the most.");
+            assertThat(problem.text()).contains("81 of at most 101 topics", "Caller greedy has created most of them.");
         });
     }
 
@@ -178,7 +178,7 @@ class CallerSharesTest {
     }
 
     @Test
-    void aNewJobOfAnotherCallerReplacesOneOfTheLargest() {
+    void aNewJobOfAnotherCallerReplacesOneOfTheCallerThatHasMost() {
         IntStream.range(0, 5).forEach(i -> run(modest, "bills-" + i));
         IntStream.range(10, 25).forEach(i -> run(greedy, "job-" + i));
 
@@ -186,6 +186,53 @@ class CallerSharesTest {
 
         assertThat(jobs("bills")).hasSize(6);
         assertThat(jobs("job")).hasSize(14).startsWith("job-11");
+    }
+
+    @Test
+    void aCallerWithAtMostHalfOfTheJobsReplacesTheOldestOfAll() {
+        var third = open("third");
+        IntStream.range(0, 5).forEach(i -> run(modest, "dead-a" + i));
+        IntStream.range(0, 5).forEach(i -> run(third, "dead-b" + i));
+
+        IntStream.range(10, 21).forEach(i -> run(greedy, "job-" + i));
+
+        assertThat(jobs("job")).hasSize(11);
+        assertThat(jobs("dead")).hasSize(9).startsWith("dead-a1");
+    }
+
+    @Test
+    void aJobThatHasNotRunForAMonthGoesFirst() {
+        IntStream.range(0, 5).forEach(i -> run(modest, "dead-" + i));
+        now = now.plus(TopicTable.SILENCE);
+
+        IntStream.range(10, 27).forEach(i -> run(greedy, "job-" + i));
+
+        assertThat(jobs("job")).hasSize(17);
+        assertThat(jobs("dead")).containsExactly("dead-2", "dead-3", "dead-4");
+    }
+
+    @Test
+    void aPublishThatDeletesASilentTopicGetsItsPlace() {
+        publish(modest, "silent");
+        now = now.plus(TopicTable.SILENCE);
+        IntStream.range(0, 88).forEach(i -> publish(greedy, "order-" + i));
+        IntStream.range(0, 8).forEach(i -> publish(modest, "bill-" + i));
+
+        assertThat(publish(greedy, "far-beyond-its-share")).isInstanceOf(Outcome.Published.class);
+
+        assertThat(state.topics().names()).doesNotContain("silent");
+        assertThat(publish(greedy, "more")).isInstanceOf(Outcome.QuotaReached.class);
+    }
+
+    @Test
+    void noCallerIsBlamedForTopicsFromBeforeTheUpgrade() {
+        rules = Rules.FIXED_CONTEXTS;
+        IntStream.range(0, 85).forEach(i -> publish(greedy, "order-" + i));
+        rules = Rules.CALLER_SHARES;
+
+        publish(modest, "bills");
+
+        assertThat(problems().getFirst().text()).doesNotContain("modest");
     }
 
     @Test

@@ -124,7 +124,7 @@ final class NaiveRuns {
         if (isAtShare || jobs().size() == all.quotas.runs().jobs()) {
             Optional<JobName> idle = (isAtShare ? createdBy(caller) : jobs()).stream()
                     .filter(job -> claimed(job).isEmpty())
-                    .min(Comparator.comparing((JobName job) -> -createdBy(creator(job)).size())
+                    .min(Comparator.comparing((JobName job) -> !isOfMost(job))
                             .thenComparing(job -> changed.getOrDefault(job, Position.ZERO))
                             .thenComparing(job -> job));
             if (idle.isEmpty()) {
@@ -134,6 +134,10 @@ final class NaiveRuns {
         }
         creators.put(asked.job(), caller);
         return true;
+    }
+
+    private boolean isOfMost(JobName job) {
+        return creator(job).isPresent() && 2 * createdBy(creator(job)).size() > jobs().size();
     }
 
     private List<JobName> jobs() {

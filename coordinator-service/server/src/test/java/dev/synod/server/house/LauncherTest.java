@@ -114,11 +114,11 @@ class LauncherTest {
         var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
 
         assertThat(synod(jdk, "completion", "bash").said())
-                .endsWith(" completion bash --launcher-verbs=simulate,image,install,build,version\n");
+                .endsWith(" completion --launcher-verbs=simulate,image,install,build,version bash\n");
 
         Files.createFile(Files.createDirectories(checkout.resolve("server")).resolve("synod-server-0.1.0.jar"));
         Files.writeString(checkout.resolve("server/options"), "-jar \"" + checkout.resolve("server/synod.jar") + "\"");
-        assertThat(synod(jdk, "completion", "bash").said()).as("a release").endsWith(" --launcher-verbs=version\n");
+        assertThat(synod(jdk, "completion", "bash").said()).as("a release").endsWith("-verbs=version bash\n");
     }
 
     @Test
