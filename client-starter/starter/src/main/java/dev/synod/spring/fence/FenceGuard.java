@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -13,6 +14,7 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Checks fencing tokens against the guard rows of one database. A new holder calls {@link #raise} before it reads, and
@@ -25,6 +27,10 @@ public final class FenceGuard {
 
     private static final int ATTEMPTS = 5;
 
+    private static final boolean HAS_JPA = Stream.of(
+                    "jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder")
+            .allMatch(type -> ClassUtils.isPresent(type, FenceGuard.class.getClassLoader()));
+
     private final DataSource dataSource;
 
     public FenceGuard(DataSource dataSource) {
@@ -35,13 +41,24 @@ public final class FenceGuard {
 
     /**
      * Stores a token in its guard row: from now on, no transaction with a smaller token commits. Uses a short
-     * transaction on a connection of its own, so call it before the transaction of the work begins. Waits for
-     * transactions that are about to commit.
+     * transaction of its own, so call it before the transaction of the work begins. Waits for transactions that are
+     * about to commit. If the thread has an open entity manager, it uses that connection and takes no second one.
      *
      * @throws StaleFencingTokenException if the row has a larger token
      */
     public void raise(String name, long fencingToken) {
+        if (HAS_JPA && OpenEntityManager.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
+            return;
+        }
         try (var connection = dataSource.getConnection()) {
+            raise(connection, name, fencingToken);
+        } catch (SQLException failed) {
+            throw notUpdated(name, failed);
+        }
+    }
+
+    private static void raise(Connection connection, String name, long fencingToken) {
+        try {
             var before = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
@@ -54,8 +71,12 @@ public final class FenceGuard {
                 connection.setAutoCommit(before);
             }
         } catch (SQLException failed) {
-            throw new DataAccessResourceFailureException("the guard row of " + name + " cannot be updated", failed);
+            throw notUpdated(name, failed);
         }
+    }
+
+    private static DataAccessResourceFailureException notUpdated(String name, SQLException failed) {
+        return new DataAccessResourceFailureException("the guard row of " + name + " cannot be updated", failed);
     }
 
     /** Works with any isolation level. Tries again if other transactions update the same row. */

@@ -8,7 +8,7 @@
  * written. If holders stored their tokens only at the end, the next one could read too early.
  *
  * <p>Door: {@link FenceGuard}, {@link FenceFilter}. Imports: {@code spring}, {@code spring.aop}, {@code client},
- * Spring's JDBC and web.
+ * Spring's JDBC, JPA and web.
  *
  * <p>Read first: {@link FenceGuard}, then {@link GuardRow}.
  */

@@ -1,0 +1,97 @@
+package dev.synod.spring.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.spring.Fenced;
+import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.fence.FencedApplicationTest.Scripted;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.web.context.request.ServletWebRequest;
+
+/** Does a fenced call wait for a connection or a row that its own thread has? */
+class FencedConnectionsTest {
+
+    private final String name = "ledger-" + UUID.randomUUID();
+
+    private final ApplicationContextRunner postgres = new ApplicationContextRunner()
+            .withPropertyValues(
+                    "spring.datasource.url=" + Postgres.url(),
+                    "spring.datasource.username=postgres",
+                    "spring.datasource.hikari.connection-timeout=2000",
+                    "spring.datasource.hikari.connection-init-sql=set lock_timeout = '5s'",
+                    "synod.client.fence.initialize=always")
+            .withConfiguration(FencedApplicationTest.JDBC)
+            .withBean(Books.class);
+
+    /** The only connection stands for a pool whose other connections belong to other requests. */
+    private final ApplicationContextRunner web = postgres
+            .withPropertyValues("spring.datasource.hikari.maximum-pool-size=1")
+            .withConfiguration(AutoConfigurations.of(HibernateJpaAutoConfiguration.class))
+            .withUserConfiguration(FencedApplicationTest.WithHibernate.class);
+
+    @Test
+    void aWebRequestThatHasReadSomethingNeedsNoSecondConnection() {
+        web.run(application -> inRequest(application, () -> withToken(7, () -> application
+                .getBean(Books.class)
+                .write(() -> assertThat(committedTokens()).containsExactly(7L)))));
+    }
+
+    @Test
+    void aWebRequestWithAStaleTokenIsRefused() {
+        web.run(application -> {
+            application.getBean(FenceGuard.class).raise(name, 8);
+            var books = application.getBean(Books.class);
+
+            inRequest(application, () -> assertThatThrownBy(() -> withToken(7, () -> books.write(() -> {})))
+                    .isInstanceOf(StaleFencingTokenException.class));
+        });
+    }
+
+    /** As with Spring Boot's default, {@code spring.jpa.open-in-view=true}: the request keeps its connection. */
+    private static void inRequest(ApplicationContext application, Runnable work) {
+        var view = new OpenEntityManagerInViewInterceptor();
+        view.setEntityManagerFactory(application.getBean(EntityManagerFactory.class));
+        var request = new ServletWebRequest(new MockHttpServletRequest());
+        view.preHandle(request);
+        try {
+            application.getBean(EntityManager.class).createNativeQuery("select 1").getSingleResult();
+            work.run();
+        } finally {
+            view.afterCompletion(request, null);
+        }
+    }
+
+    private void withToken(long token, Runnable work) {
+        CurrentLease.with(new Scripted(name, token, true), () -> {
+            work.run();
+            return token;
+        });
+    }
+
+    private List<Long> committedTokens() {
+        return new JdbcTemplate(Postgres.shared())
+                .query("select token from synod_fence where name = ?", (row, number) -> row.getLong(1), name);
+    }
+
+    static class Books {
+
+        @Fenced
+        @Transactional
+        public void write(Runnable work) {
+            work.run();
+        }
+    }
+}
