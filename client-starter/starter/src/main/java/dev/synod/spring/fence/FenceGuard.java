@@ -47,6 +47,7 @@ public final class FenceGuard {
      * @throws StaleFencingTokenException if the row has a larger token
      */
     public void raise(String name, long fencingToken) {
+        LockedRow.requireNotSuspended(dataSource, name);
         if (HAS_JPA && OpenEntityManager.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
             return;
         }
@@ -115,6 +116,7 @@ public final class FenceGuard {
      * yet, it is stored in this transaction. The next holder then waits until the transaction ends.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
+     * @throws IllegalStateException if a suspended transaction of this thread has stored a token in the row
      */
     public void guard(String name, long fencingToken) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
@@ -126,11 +128,13 @@ public final class FenceGuard {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
                     + " transaction: define a FenceGuard bean for the DataSource of the transaction manager");
         }
+        LockedRow.requireNotSuspended(dataSource, name);
         inTransaction(connection -> {
             var row = new GuardRow(connection, name, fencingToken);
             var seen = row.look();
             if (seen.isEmpty() || seen.getAsLong() < fencingToken) {
                 row.raise();
+                LockedRow.note(dataSource, name);
             }
             var isolation = row.isolation();
             TransactionSynchronizationManager.registerSynchronization(

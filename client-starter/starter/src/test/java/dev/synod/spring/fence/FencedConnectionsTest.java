@@ -18,7 +18,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.web.context.request.ServletWebRequest;
 
 /** Does a fenced call wait for a connection or a row that its own thread has? */
@@ -60,6 +63,77 @@ class FencedConnectionsTest {
         });
     }
 
+    @Test
+    void aNewTransactionDoesNotWaitForTheRowThatItsCallerHasLocked() {
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+
+            assertThatThrownBy(() -> withToken(7, () -> books.unfenced(() -> books.write(books::audit))))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("would wait for its own caller")
+                    .hasMessageContaining("Put @Fenced");
+
+            withToken(7, books::audit);
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
+    @Test
+    void norDoesACallFromOutsideOfTheSuspendedTransaction() {
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+            Runnable outside = () -> books.write(() -> books.suspending(() -> books.write(() -> {})));
+
+            assertThatThrownBy(() -> withToken(7, () -> books.unfenced(outside)))
+                    .hasMessageContaining("would wait for its own caller");
+        });
+    }
+
+    @Test
+    void aNewTransactionCommitsIfTheOutermostMethodIsFenced() {
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+
+            withToken(7, () -> books.write(books::audit));
+
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
+    @Test
+    void aNewTransactionCommitsAfterTheCommitOfItsCaller() {
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+            var listener = new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    books.audit();
+                }
+            };
+
+            withToken(7, () -> books.unfenced(() -> {
+                TransactionSynchronizationManager.registerSynchronization(listener);
+                books.write(() -> {});
+            }));
+
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
+    @Test
+    void aNewTransactionCommitsAfterARollbackToASavepointHasUnlockedTheRow() {
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+
+            withToken(7, () -> books.unfenced(() -> {
+                assertThatThrownBy(books::failNested).hasMessage("undone");
+                books.audit();
+            }));
+
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
     /** As with Spring Boot's default, {@code spring.jpa.open-in-view=true}: the request keeps its connection. */
     private static void inRequest(ApplicationContext application, Runnable work) {
         var view = new OpenEntityManagerInViewInterceptor();
@@ -91,6 +165,26 @@ class FencedConnectionsTest {
         @Fenced
         @Transactional
         public void write(Runnable work) {
+            work.run();
+        }
+
+        @Fenced
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void audit() {}
+
+        @Fenced
+        @Transactional(propagation = Propagation.NESTED)
+        public void failNested() {
+            throw new IllegalArgumentException("undone");
+        }
+
+        @Transactional
+        public void unfenced(Runnable work) {
+            work.run();
+        }
+
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void suspending(Runnable work) {
             work.run();
         }
     }
