@@ -4,6 +4,7 @@ import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
@@ -28,6 +29,7 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
     private final ApplicationEventPublisher events;
     private final Context context = new Standing();
     private final AtomicBoolean running = new AtomicBoolean();
+    private final AtomicInteger yielding = new AtomicInteger();
     private volatile boolean isReady;
 
     /** Read without a lock, so that {@code isLeader} does not wait for a running listener. */
@@ -43,20 +45,23 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
 
     private final class Standing implements Context {
 
-        /** False as soon as {@link #stop} begins, since it waits for listeners that work while they lead. */
+        /** False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. */
         @Override
         public boolean isLeader() {
-            return running.get() && leadership().isPresent();
+            return running.get() && yielding.get() == 0 && leadership().isPresent();
         }
 
         /** Hands the lead to another candidate, if there is one. This process goes to the end of the queue. */
         @Override
         public void yield() {
-            revoked();
-            candidacy.ifPresent(mine -> {
-                mine.withdraw();
-                mine.standAgain();
-            });
+            yielding.incrementAndGet();
+            try {
+                revoked();
+                candidacy.ifPresent(Elections.Candidacy::withdraw);
+            } finally {
+                yielding.decrementAndGet();
+            }
+            candidacy.ifPresent(Elections.Candidacy::standAgain);
         }
 
         @Override

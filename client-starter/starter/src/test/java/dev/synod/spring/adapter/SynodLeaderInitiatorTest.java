@@ -95,6 +95,24 @@ class SynodLeaderInitiatorTest {
     @Test
     @Timeout(20)
     void aStopEndsWhoWorksInItsListenerForAsLongAsItLeads() throws InterruptedException {
+        workWhileItLeads();
+
+        initiator.stop();
+
+        assertThat(heard).containsExactly("granted", "revoked");
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aYieldEndsWhoWorksInItsListenerForAsLongAsItLeads() throws InterruptedException {
+        workWhileItLeads();
+
+        context.yield();
+
+        assertThat(heard).containsExactly("granted", "revoked");
+    }
+
+    private void workWhileItLeads() throws InterruptedException {
         var working = new CountDownLatch(1);
         whileGranted = () -> {
             working.countDown();
@@ -107,10 +125,6 @@ class SynodLeaderInitiatorTest {
         standing.setDaemon(true);
         standing.start();
         working.await();
-
-        initiator.stop();
-
-        assertThat(heard).containsExactly("granted", "revoked");
     }
 
     private static final class Lead implements Leadership {
