@@ -1,8 +1,12 @@
 package dev.synod.spring.listener;
 
+import dev.synod.spring.transaction.TransactionEnd;
+import dev.synod.spring.transaction.TransactionEnd.Status;
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
@@ -23,6 +27,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * or neither. A row has the largest fencing token that has taken it over, and only the reader with that token moves it.
  */
 final class JdbcCursor implements CausalCursor {
+
+    /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
+    private static final String EARLIER_STATEMENT_FAILED = "25P02";
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
@@ -80,15 +87,31 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public void move(Reader reader, long sequence, Runnable work) {
+        var end = new AtomicReference<>(Status.COMMITTED);
         try {
             together.executeWithoutResult(status -> {
                 requireSameDatabase(reader);
                 work.run();
+                TransactionEnd.afterCompletion(end::set);
                 pass(reader, sequence);
             });
         } catch (UnexpectedRollbackException | DataIntegrityViolationException refused) {
             throw new DeliveryException("the listener's transaction could not commit", refused);
+        } catch (RuntimeException failed) {
+            throw end.get() != Status.COMMITTED && isOfWork(failed)
+                    ? new DeliveryException("the listener's transaction could not commit", failed)
+                    : failed;
         }
+    }
+
+    /** Whether the work has spoiled its transaction. No event may be skipped because the database has failed. */
+    private static boolean isOfWork(RuntimeException failed) {
+        for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException ofDatabase) {
+                return EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
+            }
+        }
+        return !(failed instanceof StaleReaderException);
     }
 
     /**

@@ -16,6 +16,8 @@ import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What a cursor in a database keeps, and whom it obeys. */
 abstract class JdbcCursorContract {
@@ -118,6 +120,25 @@ abstract class JdbcCursorContract {
                     throw new DataIntegrityViolationException("late");
                 }))
                 .isInstanceOf(DeliveryException.class);
+    }
+
+    /** Bean Validation and listeners of the phase BEFORE_COMMIT refuse the work only when it commits. */
+    @Test
+    void workThatIsRefusedAtTheCommitHasFailed() {
+        var validation = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                throw new IllegalArgumentException("the amount is negative");
+            }
+        };
+        cursor.begin(reader(7), 0);
+
+        assertThatThrownBy(() -> cursor.move(
+                        reader(7), 1, () -> TransactionSynchronizationManager.registerSynchronization(validation)))
+                .isInstanceOf(DeliveryException.class)
+                .hasRootCauseMessage("the amount is negative");
+
+        assertThat(cursor.take(reader(7))).hasValue(0);
     }
 
     @Test
