@@ -284,6 +284,28 @@ class CausalListenerTest {
         }
     }
 
+    /** Otherwise the process would keep the lead, and nobody would read any more. */
+    @Test
+    void anErrorOutsideOfTheMethodDoesNotEndTheReading() {
+        try (var town = new Town(DATABASE)) {
+            town.starts("one").meanwhile(event -> {
+                if (event.sequence() == 2) {
+                    TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                            throw new NoClassDefFoundError("Mailer");
+                        }
+                    });
+                }
+            });
+            town.publish(town.session("a"), 3);
+
+            town.advance(MINUTE);
+
+            assertThat(town.booked()).isEqualTo(upTo(3));
+        }
+    }
+
     @Test
     void whatTheClusterCouldNotBeToldIsNotDoneAgainByTheSameProcess() {
         try (var town = new Town(CLUSTER)) {

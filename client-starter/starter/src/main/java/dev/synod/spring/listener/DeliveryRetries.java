@@ -32,7 +32,7 @@ final class DeliveryRetries {
     }
 
     /** Counts and logs a failure. Returns the delay before the next attempt. */
-    Duration next(RuntimeException failed) {
+    Duration next(Throwable failed) {
         inRow++;
         var delay = retries.delay(inRow);
         var cause = failed instanceof DeliveryException ? "event " + sequence : failed.getClass().getName();
@@ -45,7 +45,7 @@ final class DeliveryRetries {
         return delay;
     }
 
-    private void tell(RuntimeException failed, Duration delay) {
+    private void tell(Throwable failed, Duration delay) {
         if (failed instanceof DeliveryException) {
             LOG.warn(
                     "listener {} failed with event {} of {}, which is delivered again in {}; later events wait."

@@ -82,7 +82,7 @@ final class ListenerLoop {
                 read();
                 return true;
             });
-        } catch (RuntimeException failed) {
+        } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
             position = OptionalLong.empty();
             if (goesOn()) {
                 pauses.pause(failures.next(failed));
