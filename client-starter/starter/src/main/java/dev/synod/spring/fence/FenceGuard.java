@@ -48,7 +48,7 @@ public final class FenceGuard {
      */
     public void raise(String name, long fencingToken) {
         LockedRow.requireNotSuspended(dataSource, name);
-        if (HAS_JPA && OpenEntityManager.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
+        if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
             return;
         }
         try (var connection = dataSource.getConnection()) {

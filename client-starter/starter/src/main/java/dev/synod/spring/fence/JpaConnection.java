@@ -11,15 +11,15 @@ import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * The entity manager that a thread has between its transactions, as a web request with {@code spring.jpa.open-in-view}.
- * It keeps its connection. If all such requests asked for a second one, the pool would have none for any of them.
- * Loaded only if Spring's JPA is on the class path.
+ * The connection that a thread's entity manager keeps between transactions, as in a web request with
+ * {@code spring.jpa.open-in-view}. If all such requests asked for a second one, the pool would have none for any of
+ * them. Loaded only if Spring's JPA is on the class path.
  */
-final class OpenEntityManager {
+final class JpaConnection {
 
-    private OpenEntityManager() {}
+    private JpaConnection() {}
 
-    /** Runs the work on its connection to this database. Returns false if the thread has none outside a transaction. */
+    /** Runs the work on that connection to this database. Returns false if there is none, or it is in a transaction. */
     static boolean lend(Predicate<DataSource> isDatabase, Consumer<Connection> work) {
         for (var bound : TransactionSynchronizationManager.getResourceMap().entrySet()) {
             if (bound.getKey() instanceof EntityManagerFactoryInfo factory
