@@ -172,7 +172,8 @@ public final class HttpConnection implements Closeable {
     /** Ends the connection if the action takes longer, and then throws {@link SocketTimeoutException}. */
     private void within(int millis, Action action) throws IOException {
         long by = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        var later = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS);
+        // In the timer's own thread: the application may keep all threads of the common pool busy.
+        var later = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run);
         var end = CompletableFuture.runAsync(this::disconnect, later);
         try {
             action.run();

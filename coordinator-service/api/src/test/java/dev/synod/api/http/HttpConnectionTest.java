@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -219,6 +222,20 @@ class HttpConnectionTest {
                         .isInstanceOf(HttpConnection.NotConnectedException.class)
                         .hasCauseInstanceOf(SocketTimeoutException.class);
             }
+        }
+    }
+
+    /** An application may block all threads of that pool, and its keep-alives must still go to another node. */
+    @Test
+    @Timeout(20)
+    void thatTimeoutNeedsNoThreadOfTheCommonPool() throws IOException {
+        var done = new Semaphore(0);
+        int threads = ForkJoinPool.getCommonPoolParallelism() + 2;
+        IntStream.range(0, threads).forEach(any -> ForkJoinPool.commonPool().execute(done::acquireUninterruptibly));
+        try {
+            aHandshakeWithoutAnAnswerIsATimeout();
+        } finally {
+            done.release(threads);
         }
     }
 
