@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
  * {@code @EnableSchedulerLock(order = SynodAdvisors.ORDER)}: by default, ShedLock acquires the lock too late, inside
  * the transaction.
  *
+ * <p>If the method joins the transaction of a caller, a new token is stored in that transaction. It then must not be
+ * read-only.
+ *
  * <p>It does not protect anything outside this database: files, messages and other services have to compare the fencing
  * token themselves. And a late write is rejected only when the next holder has begun to call a fenced method with the
  * same name.

@@ -18,6 +18,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -60,6 +61,25 @@ class FencedConnectionsTest {
 
             inRequest(application, () -> assertThatThrownBy(() -> withToken(7, () -> books.write(() -> {})))
                     .isInstanceOf(StaleFencingTokenException.class));
+        });
+    }
+
+    /** That would commit the work of the transaction too. */
+    @Test
+    void aTokenIsNotStoredOnTheConnectionOfATransactionThatMustRollBack() {
+        web.withPropertyValues("spring.datasource.hikari.maximum-pool-size=2").run(application -> {
+            var books = application.getBean(Books.class);
+            Runnable doomed = () -> {
+                assertThatThrownBy(() -> books.write(() -> {
+                    throw new IllegalArgumentException("undone");
+                })).hasMessage("undone");
+                application.getBean(FenceGuard.class).raise(name + "-other", 7);
+            };
+
+            assertThatThrownBy(() -> withToken(7, () -> books.unfenced(doomed)))
+                    .isInstanceOf(UnexpectedRollbackException.class);
+
+            assertThat(committedTokens()).isEmpty();
         });
     }
 
