@@ -213,4 +213,18 @@ class ContextFilterTest {
 
         assertThat(CausalContextHolder.current()).isEqualTo(before);
     }
+
+    /** The container writes the error page later, and keeps the headers. */
+    @Test
+    void whatWasLearnedBeforeTheHandlerThrewIsSaid() {
+        request.addHeader(ContextHeader.NAME, MINE.toString());
+
+        assertThat(catchThrowable(() -> served((asked, answer) -> {
+                    learn();
+                    throw new IOException("broken");
+                })))
+                .hasMessage("broken");
+
+        assertThat(response.getHeader(ContextHeader.NAME)).isEqualTo(MINE.merge(LEARNED).toString());
+    }
 }
