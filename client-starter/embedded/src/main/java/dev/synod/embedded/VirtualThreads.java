@@ -109,7 +109,9 @@ final class VirtualThreads implements Executor {
 
     /** Pauses the process: workers stop at their next wait. */
     void stop() {
-        gate = new CompletableFuture<>();
+        if (!isStopped()) { // nobody would open the old gate for the workers that wait there
+            gate = new CompletableFuture<>();
+        }
     }
 
     void goOn() {

@@ -85,9 +85,13 @@ public final class VirtualTimers implements Timers {
     /**
      * Advances the time. Everything that becomes due on the way has run, at its time, when this method returns.
      *
+     * @throws IllegalArgumentException if the time is negative
      * @throws IllegalStateException if a due task does not end, or if a due task calls this method
      */
     public void advance(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the clock cannot go back, but was advanced by " + time);
+        }
         workers.checkOutside();
         synchronized (advancing) {
             long end = nanos + time.toNanos();

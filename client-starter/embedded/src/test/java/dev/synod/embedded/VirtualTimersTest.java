@@ -103,6 +103,27 @@ class VirtualTimersTest {
     }
 
     @Test
+    void aProcessThatWasPausedTwiceGoesOnWithAllItsTasks() {
+        timers.pause();
+        timers.executor().execute(() -> done.add("begun in the pause"));
+        timers.settle();
+        timers.pause();
+
+        timers.resume();
+
+        assertThat(done).containsExactly("begun in the pause");
+    }
+
+    @Test
+    void timeDoesNotGoBack() {
+        assertThatThrownBy(() -> timers.advance(SECOND.negated()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("PT-1S");
+
+        assertThat(timers.nanos()).isZero();
+    }
+
+    @Test
     void whatIsDueCannotAdvanceTimeItself() {
         var thrown = new AtomicReference<Throwable>();
         timers.after(SECOND, () -> {
