@@ -42,6 +42,9 @@ public final class SynodControl implements AutoCloseable {
     /** Long enough for a process to open a new session and to enter its elections again. */
     private static final Duration TO_RECOVER = Duration.ofSeconds(5);
 
+    /** Other processes renew their sessions after once to twice this time. The longest TTL is 24 h. */
+    private static final Duration RENEWAL = Duration.ofHours(6);
+
     private final Duration ttl;
     private final DatabaseFaults faults = new DatabaseFaults();
     private final List<String> theirs = new ArrayList<>();
@@ -50,6 +53,7 @@ public final class SynodControl implements AutoCloseable {
     private final EmbeddedSynodClient mine = cluster.connect();
     private final EmbeddedSynodClient others = cluster.connect();
     private int processes;
+    private long renewed;
     private boolean isHarmed;
 
     private SynodControl(Duration ttl) {
@@ -88,7 +92,20 @@ public final class SynodControl implements AutoCloseable {
 
     /** Advances the time for the process and for the cluster. */
     public void advance(Duration time) {
-        timers.advance(time);
+        var left = time;
+        do {
+            keepOthersAlive();
+            var step = left.compareTo(RENEWAL) < 0 ? left : RENEWAL;
+            timers.advance(step);
+            left = left.minus(step);
+        } while (!left.isZero());
+    }
+
+    private void keepOthersAlive() {
+        if (timers.nanos() - renewed >= RENEWAL.toNanos()) {
+            renewed = timers.nanos();
+            theirs.forEach(others::keepAlive);
+        }
     }
 
     /**
@@ -111,6 +128,9 @@ public final class SynodControl implements AutoCloseable {
         try {
             return task.get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
             throw e.getCause() instanceof Exception failure ? failure : e;
         }
     }
@@ -231,7 +251,10 @@ public final class SynodControl implements AutoCloseable {
     public Other otherRuns(String job, Instant firing) {
         var session = otherSession();
         var run = others.claim(job, firing, new ClaimRequest(Optional.of(session), NONE, Optional.empty()));
-        return new Other(run.fencingToken(), () -> others.close(session));
+        return new Other(run.fencingToken(), () -> {
+            theirs.remove(session);
+            others.close(session);
+        });
     }
 
     private String otherSession() {

@@ -1,6 +1,7 @@
 package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.SessionElections;
 import dev.synod.client.SessionKeeper;
@@ -57,6 +58,27 @@ class SynodControlTest {
         }
 
         assertThat(locks.tryAcquire("ledger", Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    void anotherKeepsItsLockForLongerThanAnySessionLivesUnheard() {
+        keeper.close(); // without its keep-alives, a day passes sooner
+        var theirs = synod.otherTakesLock("ledger");
+        synod.otherRuns("bills", synod.clock().instant()).close();
+
+        synod.advance(Duration.ofHours(25));
+
+        assertThat(synod.client().isCurrent("ledger", theirs.fencingToken())).isTrue();
+    }
+
+    @Test
+    void anAssertionThatFailsInPassingFailsTheTestAsItIs() {
+        var failure = new AssertionError("not paid");
+
+        assertThatThrownBy(() -> synod.passing(TTL, () -> {
+                    throw failure;
+                }))
+                .isSameAs(failure);
     }
 
     @Test
