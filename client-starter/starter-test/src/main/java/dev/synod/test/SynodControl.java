@@ -151,6 +151,12 @@ public final class SynodControl implements AutoCloseable {
         timers.resume();
     }
 
+    void endPause() {
+        if (timers.isPaused()) {
+            resume();
+        }
+    }
+
     /** Cuts the process off from the cluster. */
     public void cutOff() {
         isHarmed = true;
@@ -205,9 +211,7 @@ public final class SynodControl implements AutoCloseable {
     void restore() {
         mendDatabase();
         reconnect();
-        if (timers.isPaused()) {
-            resume();
-        }
+        endPause();
         theirs.forEach(others::close);
         theirs.clear();
         timers.settle();

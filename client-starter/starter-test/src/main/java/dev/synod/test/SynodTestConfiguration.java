@@ -3,6 +3,7 @@ package dev.synod.test;
 import dev.synod.client.SynodClient;
 import dev.synod.client.Timers;
 import dev.synod.spring.boot.ClientExecutors;
+import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
@@ -42,6 +44,17 @@ class SynodTestConfiguration {
     @Bean
     ClientExecutors synodTestThreads(SynodControl control) {
         return ClientExecutors.of(control.executor());
+    }
+
+    /** Ends a pause before anything else stops: the shutdown would wait in real time for threads that stand still. */
+    @Bean
+    SmartLifecycle synodPauseLifecycle(SynodControl control) {
+        return new PhasedLifecycle(SmartLifecycle.DEFAULT_PHASE) {
+            @Override
+            protected void end() {
+                control.endPause();
+            }
+        };
     }
 
     /** Not a default candidate, so that it does not compete with the application's own {@code Clock}. */

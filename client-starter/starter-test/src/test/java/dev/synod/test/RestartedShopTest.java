@@ -1,8 +1,10 @@
 package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.client.SynodSession;
 import java.time.Duration;
@@ -42,6 +44,22 @@ class RestartedShopTest {
     @Test
     void whoWasStoppedLeadsAndLocksAgain(SynodControl synod) {
         restarted(synod, context::stop, context::start);
+    }
+
+    /** Otherwise the stop waits in real time for threads that stand still. */
+    @Test
+    void whomATestLeftPausedGivesEverythingBackWhenSpringStopsIt(SynodControl synod) {
+        context.getBean(Locks.class).acquire("ledger", Duration.ZERO);
+        synod.pause();
+
+        context.pause();
+
+        try {
+            assertThatCode(() -> synod.otherTakesLock("ledger").close()).doesNotThrowAnyException();
+        } finally {
+            synod.resume();
+            context.restart();
+        }
     }
 
     /** ShedLock#322: what a process had begun when it died was not done before the next day. */
