@@ -19,6 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Before each test, other processes release what they hold, and pauses, cuts and database failures end. What the
  * application itself has published, run or locked stays. To get a new cluster, use {@code @DirtiesContext}.
  *
+ * <p>Applications with different configurations have different clusters. If they share a database, the fencing tokens
+ * and cursors of one do not fit the other: "Tests" in the reference says what to do.
+ *
  * <p>Without Spring, each test gets an empty cluster of its own.
  */
 @Target(ElementType.TYPE)
