@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the session before the web server accepts requests, and closes it after the last request is answered. The
+ * Opens the session before the application is ready, and closes it after the last request is answered. The
  * shutdown first waits for calls under locks and for runs. Closing the session releases what is left.
  */
 final class SessionLifecycle extends PhasedLifecycle {
