@@ -27,6 +27,7 @@ import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -79,6 +80,7 @@ public final class SynodFenceAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(DataSource.class)
     @ConditionalOnMissingBean(name = "synodFenceTableInitializer")
+    @Lazy(false)
     TableInitializer synodFenceTableInitializer(DataSource dataSource, SynodFenceProperties properties) {
         return new TableInitializer(dataSource, properties.initialize(), "fence");
     }

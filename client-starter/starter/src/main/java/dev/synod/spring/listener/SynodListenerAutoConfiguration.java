@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -90,6 +91,7 @@ public final class SynodListenerAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = "synodCursorTableInitializer")
+        @Lazy(false)
         TableInitializer synodCursorTableInitializer(
                 DataSource dataSource, SynodCursorProperties properties) {
             return new TableInitializer(dataSource, properties.initialize(), "listener");

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
@@ -65,6 +66,18 @@ class FencedApplicationTest {
         } catch (SQLException failed) {
             throw new IllegalStateException(failed);
         }
+    }
+
+    /** As with {@code spring.main.lazy-initialization=true}. No bean asks for the one that creates the table. */
+    @Test
+    void theTableIsCreatedIfBeansAreLazy() {
+        plain.withInitializer(context ->
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+                .run(application -> {
+                    application.getBean(FenceGuard.class).raise("ledger", 7);
+
+                    assertThat(token(application)).isEqualTo(7);
+                });
     }
 
     @Test
