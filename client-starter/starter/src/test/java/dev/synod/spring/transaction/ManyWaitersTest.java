@@ -7,6 +7,7 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -24,7 +25,7 @@ class ManyWaitersTest {
     private static final int WAITERS = Math.min(Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE + 1, 500);
 
     private final CompletableFuture<String> holder = new CompletableFuture<>();
-    private CompletableFuture<Long> served = new CompletableFuture<>();
+    private CompletableFuture<@Nullable Long> served = new CompletableFuture<>();
 
     @Test
     void theHolderReleasesItsLockAndAllAreServed() {

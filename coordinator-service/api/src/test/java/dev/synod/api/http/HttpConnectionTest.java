@@ -215,6 +215,10 @@ class HttpConnectionTest {
     /** The system accepts connections for a frozen process. */
     @Test
     void aHandshakeWithoutAnAnswerIsATimeout() throws IOException {
+        assertThatAHandshakeTimesOut();
+    }
+
+    private static void assertThatAHandshakeTimesOut() throws IOException {
         try (var frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var url = URI.create("https://127.0.0.1:" + frozen.getLocalPort());
             try (var secure = new HttpConnection(url, Optional.empty(), Duration.ofSeconds(1))) {
@@ -233,7 +237,7 @@ class HttpConnectionTest {
         int threads = ForkJoinPool.getCommonPoolParallelism() + 2;
         IntStream.range(0, threads).forEach(any -> ForkJoinPool.commonPool().execute(done::acquireUninterruptibly));
         try {
-            aHandshakeWithoutAnAnswerIsATimeout();
+            assertThatAHandshakeTimesOut();
         } finally {
             done.release(threads);
         }
