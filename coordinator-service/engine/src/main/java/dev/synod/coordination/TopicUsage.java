@@ -5,6 +5,6 @@ import java.util.Optional;
 /**
  * How many topics there are, and how many there may be.
  *
- * @param largest the caller that has created more than half of them, if one is known to have
+ * @param creatorOfMost the caller that has created more than half of them, if one is known to have
  */
-public record TopicUsage(int topics, int limit, Optional<String> largest) {}
+public record TopicUsage(int topics, int limit, Optional<String> creatorOfMost) {}

@@ -5,6 +5,7 @@ import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.TreeMap;
  * switches", 1998.
  */
 public final class Creators {
+
+    /** How long a topic or a job must have been unused, by the decrees' wall clocks, to lose its place to anybody. */
+    public static final Duration UNUSED = Duration.ofDays(30);
 
     /** A caller may have so many entries for each place that is still free. */
     private static final int FOR_EACH_FREE = 9;

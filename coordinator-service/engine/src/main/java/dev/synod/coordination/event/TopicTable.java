@@ -16,14 +16,10 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -45,12 +41,6 @@ public final class TopicTable {
     /** How many more events a decree may trim for large ones: enough for the largest request of the API. */
     private static final int TRIMMED_FOR_ROOM = 5_000;
 
-    /** How long a topic must have had no event before it can be deleted for a new one, by the events' wall clocks. */
-    public static final Duration SILENCE = Duration.ofDays(30);
-
-    /** How many silent topics are looked at for one that can be deleted. */
-    private static final int LOOKED_AT = 100;
-
     /** How many topics can be looked at in the time that changing one entry takes. */
     private static final int TOPICS_A_STEP = 10;
 
@@ -64,9 +54,7 @@ public final class TopicTable {
     /** The topics from which a decree has not trimmed all that it should have. */
     private final NavigableMap<String, TopicEntry> untrimmed = new TreeMap<>();
 
-    /** The topics of clients, first the one whose last event is the oldest. */
-    private final SequencedMap<String, TopicEntry> bySilence = new LinkedHashMap<>();
-
+    private final SilentTopics silent = new SilentTopics();
     private final SpareEvents spare;
     private final Creators creators;
 
@@ -115,18 +103,16 @@ public final class TopicTable {
     }
 
     /**
-     * Deletes the topic that has been silent for the longest time, if that is at least {@link #SILENCE}, it has no
-     * cursor, and no archive needs its events. Returns whether there was one.
+     * Deletes the topic that has been silent for the longest time, if that is at least {@link Creators#UNUSED}, it has
+     * no cursor, and no archive needs its events. Returns whether there was one.
      */
     public boolean deleteSilent(CursorTable cursors, Instant now) {
-        var silent = bySilence.values().stream()
-                .limit(LOOKED_AT)
-                .takeWhile(entry -> !entry.events().getLast().publishedAt().plus(SILENCE).isAfter(now))
+        var unused = silent.at(now)
                 .filter(entry -> cursors.firstOf(entry.name()).isEmpty())
                 .filter(entry -> archived.isEmpty() || entry.unarchivedBytes() == 0)
                 .findFirst();
-        silent.ifPresent(entry -> delete(entry.name()));
-        return silent.isPresent();
+        unused.ifPresent(entry -> delete(entry.name()));
+        return unused.isPresent();
     }
 
     /** Deletes a topic with its events. */
@@ -186,9 +172,7 @@ public final class TopicTable {
 
     private void add(StampedEvent event, TopicEntry entry) {
         spare.add(event, entry, archived.isPresent());
-        if (!entry.name().isReserved()) {
-            bySilence.putLast(entry.name().text(), entry);
-        }
+        silent.published(entry);
         long bytes = entry.events().bytesFrom(entry.events().size() - 1);
         meter.grow(bytes);
         processes.add(event);
@@ -225,7 +209,7 @@ public final class TopicTable {
         untrimmed.remove(name);
         if (entry.events().isEmpty()) {
             topics.remove(name);
-            bySilence.remove(name);
+            silent.removed(name);
             creators.removed(name);
             meter.shrink(TopicEntry.size(entry.name()));
             former.remember(name, entry.last());
@@ -491,10 +475,7 @@ public final class TopicTable {
         }
         processes.restored();
         former.read(in, Reader::number);
-        topics.values().stream()
-                .filter(entry -> !entry.name().isReserved())
-                .sorted(Comparator.comparing(entry -> entry.events().getLast().position()))
-                .forEach(entry -> bySilence.putLast(entry.name().text(), entry));
+        silent.restore(topics.values());
         unarchivedBytes = spare.recount(topics.values(), archived);
     }
 }

@@ -2,7 +2,6 @@ package dev.synod.coordination.state;
 
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.event.Creators;
-import dev.synod.coordination.event.TopicTable;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,6 +43,9 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators, Instan
 
     /** The places of the others' idle jobs count as free. */
     private boolean hasReachedShare(String caller) {
+        if (!creators.hasReachedShare(caller, limit - jobs.size())) {
+            return false; // even if no job is idle, so there is no need to visit them all
+        }
         var own = Optional.of(caller);
         long taken = jobs.stream().filter(job -> !job.isIdle() || creator(job).equals(own)).count();
         return creators.hasReachedShare(caller, limit - (int) taken);
@@ -52,7 +54,7 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators, Instan
     /** A caller that names new jobs without end would else push out all others, which run less often. */
     private Optional<JobEntry> leastNeeded() {
         var oldest = jobs.stream().filter(JobEntry::isIdle).min(LONGEST_IDLE);
-        return oldest.filter(job -> !job.lastClaimedAt().plus(TopicTable.SILENCE).isAfter(now))
+        return oldest.filter(job -> !job.lastClaimedAt().plus(Creators.UNUSED).isAfter(now))
                 .or(() -> creators.ofMost(jobs.size()).flatMap(this::longestIdleOf))
                 .or(() -> oldest);
     }

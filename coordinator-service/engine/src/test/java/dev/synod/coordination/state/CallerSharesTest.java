@@ -11,8 +11,8 @@ import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
+import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.EventLimits;
-import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
@@ -153,7 +153,7 @@ class CallerSharesTest {
         say(new Command.DeleteTopic(new TopicName("order-5")));
         assertThat(accepted(i -> publish(greedy, "second-" + i))).isEqualTo(1);
 
-        now = now.plus(TopicTable.SILENCE);
+        now = now.plus(Creators.UNUSED);
         assertThat(publish(greedy, "third")).isInstanceOf(Outcome.Published.class);
         assertThat(state.topics().names()).doesNotContain("order-0").contains("order-1");
     }
@@ -203,7 +203,7 @@ class CallerSharesTest {
     @Test
     void aJobThatHasNotRunForAMonthGoesFirst() {
         IntStream.range(0, 5).forEach(i -> run(modest, "dead-" + i));
-        now = now.plus(TopicTable.SILENCE);
+        now = now.plus(Creators.UNUSED);
 
         IntStream.range(10, 27).forEach(i -> run(greedy, "job-" + i));
 
@@ -214,7 +214,7 @@ class CallerSharesTest {
     @Test
     void aPublishThatDeletesASilentTopicGetsItsPlace() {
         publish(modest, "silent");
-        now = now.plus(TopicTable.SILENCE);
+        now = now.plus(Creators.UNUSED);
         IntStream.range(0, 88).forEach(i -> publish(greedy, "order-" + i));
         IntStream.range(0, 8).forEach(i -> publish(modest, "bill-" + i));
 

@@ -10,8 +10,8 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.TopicView;
+import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.EventLimits;
-import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.JobName;
@@ -236,7 +236,7 @@ class DeletionTest {
             putCursor("a");
             assertThat(publish("new")).isInstanceOf(Outcome.QuotaReached.class);
 
-            now = now.plus(TopicTable.SILENCE).minus(Duration.ofSeconds(1));
+            now = now.plus(Creators.UNUSED).minus(Duration.ofSeconds(1));
             publish("b");
             assertThat(publish("new")).isInstanceOf(Outcome.QuotaReached.class);
 
@@ -252,7 +252,7 @@ class DeletionTest {
         void aSilentTopicStaysUntilItIsArchived() {
             List.of("a", "b", "c", "d", "e", "f", "g", "h").forEach(this::publish);
             say(new Command.ArchiveReached(Optional.of(Position.ZERO)));
-            now = now.plus(TopicTable.SILENCE);
+            now = now.plus(Creators.UNUSED);
 
             assertThat(publish("new")).isInstanceOf(Outcome.QuotaReached.class);
             say(new Command.ArchiveReached(Optional.of(new Position(slot))));
