@@ -15,8 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -347,6 +350,28 @@ class CausalListenerTest {
             town.advance(MINUTE);
 
             assertThat(two.audited()).containsExactly(10_498L, 10_499L, 10_500L);
+        }
+    }
+
+    /** As after the cluster was restored from a backup that lacks the events 3 to 5. */
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aCursorBeyondItsTopicStopsTheListenerUntilItIsCorrected(CapturedOutput output) {
+        try (var town = new Town(DATABASE)) {
+            var session = town.session("a");
+            town.publish(session, 2);
+            town.starts("one").close();
+            town.moveCursorsInDatabase(5);
+
+            town.starts("two");
+            town.publish(session, 4);
+            town.advance(MINUTE);
+            assertThat(town.booked()).as("nothing after the events that it would skip").isEqualTo(upTo(2));
+            assertThat(output).containsOnlyOnce("listener ledger has stopped").contains("synod_cursor");
+
+            town.moveCursorsInDatabase(2);
+            town.advance(MINUTE);
+            assertThat(town.booked()).isEqualTo(upTo(6));
         }
     }
 

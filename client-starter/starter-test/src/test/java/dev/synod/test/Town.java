@@ -218,6 +218,11 @@ final class Town implements AutoCloseable {
         publisher.moveCursor(TOPIC, listener, sequence);
     }
 
+    /** Somebody changes the cursors in the database by hand. */
+    void moveCursorsInDatabase(long sequence) {
+        books.update("update synod_cursor set passed = ?", sequence);
+    }
+
     void advance(Duration time) {
         timers.advance(time);
     }

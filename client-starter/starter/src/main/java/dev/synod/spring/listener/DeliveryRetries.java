@@ -54,8 +54,15 @@ final class DeliveryRetries {
         } else if (failed instanceof StaleReaderException) {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
-                            + " cluster was set up again from scratch, set the token of its row in synod_cursor to 0",
+                            + " cluster was set up again from scratch, set token and passed of its row in synod_cursor"
+                            + " to 0",
                     listener.name(), delay, failed);
+        } else if (failed instanceof CursorBeyondTopicException) {
+            LOG.error(
+                    "listener {} has stopped: {}. Before you restart the application, set passed of its row in"
+                            + " synod_cursor: to 0 if the cluster is new, or to the topic's last event in the backup"
+                            + " if it was restored",
+                    listener.name(), failed.getMessage());
         } else if (failed instanceof SynodException.Refused refused && refused.type() == ProblemType.TRIMMED) {
             LOG.error(
                     "listener {} has stopped: the events after its cursor in {} have been deleted. Move its cursor to"

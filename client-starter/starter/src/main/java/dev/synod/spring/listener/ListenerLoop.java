@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,9 @@ final class ListenerLoop {
 
     /** Written only by the reading thread. */
     private volatile OptionalLong position = OptionalLong.empty();
+
+    /** Stays until the cursor is changed: it is still wrong when the topic has grown past it. */
+    private @Nullable CursorBeyondTopicException beyondTopic;
 
     ListenerLoop(Listener listener, Leadership lead, ListenerDependencies dependencies) {
         this.listener = listener;
@@ -152,11 +156,35 @@ final class ListenerLoop {
     private long take() {
         var kept = dependencies.cursor().take(reader);
         if (kept.isPresent()) {
+            requireInTopic(kept.getAsLong());
             return kept.getAsLong();
         }
         long first = listener.from() == From.EARLIEST ? earliest() : latest();
         dependencies.cursor().begin(reader, first);
         return first;
+    }
+
+    /** A cursor in a database outlives the topic if the cluster is installed again, or restored from a backup. */
+    private void requireInTopic(long passed) {
+        if (beyondTopic == null || beyondTopic.passed() != passed) {
+            beyondTopic = passed == 0 || wasPublished(passed)
+                    ? null
+                    : new CursorBeyondTopicException(listener.topic(), passed, latest());
+        }
+        if (beyondTopic != null) {
+            throw beyondTopic;
+        }
+    }
+
+    private boolean wasPublished(long sequence) {
+        try {
+            return !dependencies.events().after(listener.topic(), sequence - 1, Duration.ZERO).isEmpty();
+        } catch (SynodException.Refused refused) {
+            if (refused.type() != ProblemType.TRIMMED) {
+                throw refused;
+            }
+            return true;
+        }
     }
 
     private long earliest() {
