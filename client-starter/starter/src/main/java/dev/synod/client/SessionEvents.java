@@ -67,7 +67,7 @@ public final class SessionEvents implements Events {
 
     @Override
     public List<Event> after(String topic, long sequence, Duration wait) {
-        long end = timers.nanos() + wait.toNanos();
+        long end = timers.nanos() + Timers.finite(wait).toNanos();
         while (true) {
             var left = Duration.ofMillis(Math.max(0, Duration.ofNanos(end - timers.nanos()).toMillis()));
             boolean isLast = left.compareTo(ONE_WAIT) <= 0;

@@ -65,7 +65,7 @@ public final class SessionLocks implements Locks {
     }
 
     private Optional<HeldLock> take(Wanted wanted, Duration wait) {
-        long end = timers.nanos() + wait.toNanos();
+        long end = timers.nanos() + Timers.finite(wait).toNanos();
         while (true) {
             var left = left(end);
             var active = keeper.require(left);

@@ -15,6 +15,12 @@ public interface Timers {
     /** Nanoseconds since an arbitrary moment, as {@link System#nanoTime}. */
     long nanos();
 
+    /** Shortens an endless wait to a hundred years, so that its end fits {@link #nanos}. */
+    static Duration finite(Duration wait) {
+        var longest = Duration.ofDays(36_500);
+        return wait.compareTo(longest) > 0 ? longest : wait;
+    }
+
     /** Runs {@code task} once in another thread after {@code delay}. The task must not block for long. */
     Timer after(Duration delay, Runnable task);
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Session;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,20 @@ class SessionLocksTest {
         assertThat(held.isValid()).isFalse();
         assertThatThrownBy(held::requireValid).isInstanceOf(LeaseLostException.class);
         assertThat(client.asked).containsExactly("acquire in s1 waiting 5s", "release ledger");
+    }
+
+    @Test
+    void aWaitMayBeEndless() {
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+
+        var held = TransactionalLocks.of(locks).acquire("ledger", ChronoUnit.FOREVER.getDuration());
+        held.close();
+        client.holds.add(() -> ScriptedClient.held("s1", 43));
+        locks.acquire("ledger", Duration.ofMillis(Long.MAX_VALUE));
+
+        assertThat(client.asked)
+                .containsExactly(
+                        "acquire in s1 waiting 1m queued", "release ledger", "acquire in s1 waiting 1m queued");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.client.StartPolicy;
+import dev.synod.client.Timers;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public record SynodProperties(
     /** As the cluster allows it. */
     private static final Pattern PROCESS = Pattern.compile("(?!synod\\.)[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
 
+    private static final int LAST_PORT = 65_535;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofHours(24);
 
@@ -68,7 +70,7 @@ public record SynodProperties(
                     "synod.client.endpoints is empty",
                     "Set it to at least one coordinator, such as http://localhost:7171, or remove the setting.");
         }
-        endpoints.forEach(SynodProperties::address);
+        endpoints.forEach(endpoint -> requireValidPort(address(endpoint)));
         if (process != null && !PROCESS.matcher(process).matches()) {
             throw new InvalidSettingException(
                     "synod.client.process is '" + process + "', which the cluster does not allow as a name",
@@ -85,6 +87,9 @@ public record SynodProperties(
                     "synod.client.token and synod.client.token-file are both set", "Remove one of them.");
         }
         endpoints = List.copyOf(endpoints);
+        startTimeout = Timers.finite(startTimeout);
+        leaderWait = Timers.finite(leaderWait);
+        drainTimeout = Timers.finite(drainTimeout);
     }
 
     /** The endpoints as addresses. */
@@ -122,6 +127,14 @@ public record SynodProperties(
         throw new InvalidSettingException(
                 setting + "a text that is not the address of a coordinator",
                 "Write it like http://localhost:7171. Separate several addresses by commas.");
+    }
+
+    private static void requireValidPort(URI address) {
+        if (address.getPort() == 0 || address.getPort() > LAST_PORT) {
+            throw new InvalidSettingException(
+                    "synod.client.endpoints contains a port that is not between 1 and " + LAST_PORT,
+                    "Use the coordinator's server.port, which is 7171 by default.");
+        }
     }
 
     /** Leaves out the token. */

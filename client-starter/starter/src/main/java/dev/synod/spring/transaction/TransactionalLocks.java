@@ -6,6 +6,7 @@ import dev.synod.client.LockOptions;
 import dev.synod.client.LockOptions.Mode;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Locks;
+import dev.synod.client.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,7 @@ public final class TransactionalLocks implements Locks {
     private Optional<LockUse> take(
             SortedSet<String> names, LockOptions options, Duration wait, boolean isOfCall) {
         TransactionEnd.requireKnown();
-        long deadline = System.nanoTime() + wait.toNanos();
+        long deadline = System.nanoTime() + Timers.finite(wait).toNanos();
         var parts = new ArrayList<SharedHold>();
         var missing = new TreeSet<>(names);
         boolean isTaken = false;

@@ -55,6 +55,25 @@ class SynodPropertiesTest {
                 .hasMessageContaining("not the address of a coordinator");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"http://localhost:71717", "http://localhost:0"})
+    void aPortThatCannotExistIsRefused(String endpoint) {
+        assertThatThrownBy(() -> at(endpoint))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageContaining("a port that is not between 1 and 65535");
+    }
+
+    @Test
+    void anEndlessWaitFitsTheClock() {
+        var endless = Duration.ofDays(999_999);
+        var settings = new SynodProperties(
+                SynodProperties.Mode.SIDECAR, List.of("http://localhost"), null, Duration.ofSeconds(1),
+                StartPolicy.WAIT, endless, null, null, null, endless, endless);
+
+        assertThat(List.of(settings.startTimeout(), settings.leaderWait(), settings.drainTimeout()))
+                .allSatisfy(wait -> assertThat(wait.toNanos()).isGreaterThan(Duration.ofDays(3650).toNanos()));
+    }
+
     /** Otherwise the coordinator refuses each session, and the application waits for ever. */
     @ParameterizedTest
     @ValueSource(strings = {"my app", "", "-shop", "shop/1", "synod.shop", "\u00e4shop"})
