@@ -6,6 +6,8 @@ import dev.synod.api.ClaimRequest;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.OpenSessionRequest;
+import dev.synod.api.clock.CausalContext;
+import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
@@ -23,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,12 +113,14 @@ public final class SynodControl implements AutoCloseable {
 
     /**
      * Runs work that may wait, for example for a lock, and advances the time until it ends. In the test's own thread,
-     * such work would wait forever, since nothing would advance the time.
+     * such work would wait forever, since nothing would advance the time. The work begins with the causal context of
+     * the calling thread, which then learns what the work has learned.
      *
      * @throws IllegalStateException if the work has not ended after {@code atMost}
      */
     public <T extends @Nullable Object> T passing(Duration atMost, Callable<T> work) throws Exception {
-        var task = new FutureTask<>(work);
+        var known = new AtomicReference<>(CausalContextHolder.current());
+        var task = new FutureTask<>(() -> knowing(known, work));
         timers.executor().execute(task);
         timers.settle();
         for (var left = atMost; !task.isDone() && left.compareTo(Duration.ZERO) > 0; left = left.minus(STEP)) {
@@ -125,6 +130,7 @@ public final class SynodControl implements AutoCloseable {
             task.cancel(true);
             throw new IllegalStateException("the work has not ended within " + atMost);
         }
+        CausalContextHolder.learn(known.get());
         try {
             return task.get();
         } catch (ExecutionException e) {
@@ -132,6 +138,17 @@ public final class SynodControl implements AutoCloseable {
                 throw error;
             }
             throw e.getCause() instanceof Exception failure ? failure : e;
+        }
+    }
+
+    private static <T extends @Nullable Object> T knowing(AtomicReference<CausalContext> known, Callable<T> work)
+            throws Exception {
+        CausalContextHolder.replace(known.get());
+        try {
+            return work.call();
+        } finally {
+            known.set(CausalContextHolder.current());
+            CausalContextHolder.replace(CausalContext.EMPTY); // the thread belongs to a pool
         }
     }
 

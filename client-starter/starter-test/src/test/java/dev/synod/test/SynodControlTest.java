@@ -3,12 +3,16 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.client.CausalContextHolder;
+import dev.synod.client.Events;
 import dev.synod.client.SessionElections;
+import dev.synod.client.SessionEvents;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodSession.State;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,6 +83,19 @@ class SynodControlTest {
                     throw failure;
                 }))
                 .isSameAs(failure);
+    }
+
+    @Test
+    void workThatPassesTimeSharesTheCausalContextOfTheTest() throws Exception {
+        var events = new SessionEvents(synod.client(), keeper, synod.timers(), data -> data);
+        var order = new Events.Publication("order.placed", Optional.empty(), null);
+        events.publish("orders", order);
+        var before = CausalContextHolder.current();
+
+        assertThat(synod.passing(TTL, CausalContextHolder::current)).isEqualTo(before);
+        var published = synod.passing(TTL, () -> events.publish("orders", order));
+
+        assertThat(CausalContextHolder.current().vector()).isEqualTo(published.stamp().context().vector());
     }
 
     @Test
