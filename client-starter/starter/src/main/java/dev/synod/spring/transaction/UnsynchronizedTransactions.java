@@ -28,14 +28,18 @@ public final class UnsynchronizedTransactions {
                 && isOfDatabase(manager.getClass());
     }
 
-    /** Whether the current thread works in one. In the listeners of other transactions, one is still active. */
+    /**
+     * Whether the current thread works in one. The listeners at the end of any other transaction see the same state,
+     * once one of them has had a transaction of its own.
+     */
     static boolean isCurrent() {
         return !TransactionSynchronizationManager.isSynchronizationActive()
                 && !TransactionSynchronizationManager.isActualTransactionActive()
                 && TransactionSynchronizationManager.getResourceMap().values().stream()
                         .anyMatch(resource -> resource instanceof ResourceHolderSupport holder
                                 && holder.isSynchronizedWithTransaction()
-                                && isOfDatabase(holder.getClass()));
+                                && isOfDatabase(holder.getClass()))
+                && !ListenerPhase.AFTER_COMPLETION.isCurrent();
     }
 
     private static boolean isOfDatabase(Class<?> type) {
