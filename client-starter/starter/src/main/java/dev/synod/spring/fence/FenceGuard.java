@@ -1,5 +1,6 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.transaction.ListenerPhase;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -113,7 +114,8 @@ public final class FenceGuard {
 
     /**
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
-     * yet, it is stored in this transaction. The next holder then waits until the transaction ends.
+     * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if a
+     * listener calls this just before the commit: Spring makes no later check then, so this one locks the row.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
      * @throws IllegalStateException if a suspended transaction of this thread has stored a token in the row
@@ -136,9 +138,11 @@ public final class FenceGuard {
                 row.raise();
                 LockedRow.note(dataSource, name);
             }
-            var isolation = row.isolation();
-            TransactionSynchronizationManager.registerSynchronization(
-                    new BeforeCommit(name, fencingToken, isolation));
+            var lastCheck = new BeforeCommit(name, fencingToken, row.isolation());
+            TransactionSynchronizationManager.registerSynchronization(lastCheck);
+            if (ListenerPhase.BEFORE_COMMIT.isCurrent()) {
+                lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
+            }
         });
     }
 

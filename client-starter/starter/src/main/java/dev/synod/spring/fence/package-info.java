@@ -7,8 +7,8 @@
  * and the commit, it may still commit; the next holder then waits for the row's lock, and afterwards reads what was
  * written. If holders stored their tokens only at the end, the next one could read too early.
  *
- * <p>Door: {@link FenceGuard}, {@link FenceFilter}. Imports: {@code spring}, {@code spring.aop}, {@code client},
- * Spring's JDBC, JPA and web.
+ * <p>Door: {@link FenceGuard}, {@link FenceFilter}. Imports: {@code spring}, {@code spring.aop},
+ * {@code spring.transaction}, {@code client}, Spring's JDBC, JPA and web.
  *
  * <p>Read first: {@link FenceGuard}, then {@link GuardRow}.
  */

@@ -7,6 +7,8 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
  * thread's stack. Loaded only if Spring's transactions are on the class path.
  */
 public enum ListenerPhase {
+    /** Spring has made its list of listeners, and does not call {@code beforeCommit} of one that is added now. */
+    BEFORE_COMMIT("triggerBeforeCommit"),
     /** The transaction is over, but its connection is still bound to the thread. */
     AFTER_COMPLETION("invokeAfterCompletion");
 
