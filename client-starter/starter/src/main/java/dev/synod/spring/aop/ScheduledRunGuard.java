@@ -118,12 +118,14 @@ final class ScheduledRunGuard implements LeaseSource {
     private Optional<String> call(OrderedRun run, Object target) throws InvocationTargetException {
         var call = new JobCall(method, target);
         ordered.add(run.in(call.isInThisThread() ? Thread.currentThread() : null));
+        boolean isHandedOn = false;
         try {
             call.run();
-            return call.isAsync() ? Optional.empty() : run.refusal();
+            isHandedOn = call.isAsync();
+            return isHandedOn ? Optional.empty() : run.refusal();
         } finally {
-            if (!call.isAsync()) {
-                ordered.remove(run); // another annotation may have skipped the call
+            if (!isHandedOn) {
+                ordered.remove(run); // another annotation may have skipped the call, or an executor rejected it
             }
         }
     }
