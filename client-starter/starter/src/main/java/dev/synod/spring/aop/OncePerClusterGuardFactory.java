@@ -90,6 +90,18 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
         return invocation -> job(method, invocation.getThis(), target).guard().call(invocation);
     }
 
+    /** The guards of an annotation further outside, which may skip the calls of a job. */
+    MethodGuardFactory behind(MethodGuardFactory outer) {
+        return (method, target) -> {
+            var guard = outer.of(method, target);
+            // A publisher claims its run later, when somebody subscribes.
+            return AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)
+                            && CallEnd.of(method, target).returned() != ReturnKind.PUBLISHER
+                    ? invocation -> job(method, invocation.getThis(), target).run().callThrough(guard, invocation)
+                    : guard;
+        };
+    }
+
     private BeanJob job(Method method, @Nullable Object bean, Class<?> target) {
         var key = new BeanMethod(Target.of(bean), method);
         var known = guards.get(key);

@@ -28,6 +28,15 @@ final class OrderedRun {
         return this;
     }
 
+    /** Reserves the run for calls in this thread, unless it is reserved. Returns whether it did. */
+    synchronized boolean reserve() {
+        if (caller != null) {
+            return false;
+        }
+        caller = Thread.currentThread();
+        return true;
+    }
+
     boolean isOfThisThread() {
         var reserved = caller;
         return reserved == null || reserved == Thread.currentThread();

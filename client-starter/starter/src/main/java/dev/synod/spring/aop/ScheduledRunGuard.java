@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -127,6 +128,19 @@ final class ScheduledRunGuard implements LeaseSource {
             if (!isHandedOn) {
                 ordered.remove(run); // another annotation may have skipped the call, or an executor rejected it
             }
+        }
+    }
+
+    /**
+     * Calls the guard of an annotation further outside. If that skips an asynchronous call, the run that was ordered
+     * for the call is dropped. Otherwise it would take the place of the next firing.
+     */
+    @Nullable Object callThrough(MethodGuard outer, MethodInvocation invocation) throws Throwable {
+        var reserved = ordered.stream().filter(OrderedRun::reserve).findFirst();
+        try {
+            return outer.call(invocation);
+        } finally {
+            reserved.ifPresent(ordered::remove);
         }
     }
 

@@ -50,7 +50,7 @@ public final class SynodAdvisors {
         var context = new LockSource.Context(locks, running, texts);
         interceptors = Map.of(
                 LeaderOnly.class,
-                new GuardInterceptor(new LeaderOnlyGuardFactory(registry, texts)),
+                new GuardInterceptor(jobs.behind(new LeaderOnlyGuardFactory(registry, texts))),
                 OncePerCluster.class,
                 new GuardInterceptor(jobs),
                 DistributedLock.class,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.Jobs;
+import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import java.time.Clock;
 import java.time.Instant;
@@ -55,6 +56,24 @@ class AsyncJobsTest {
         });
     }
 
+    @Test
+    void aRunThatIsSkippedWithoutTheLeadDoesNotReplaceTheNextFiring() {
+        application.withBean(Led.class).run(context -> {
+            context.getBean(Jobs.class).runNow("led");
+            pool.runAll();
+            assertThat(cluster.runs).isEmpty();
+            cluster.candidacyIn("reports").grant();
+
+            context.getBean(Led.class).run();
+            pool.runAll();
+            assertThat(cluster.runs).containsOnlyKeys(FIRING);
+
+            context.getBean(Jobs.class).runNow("led");
+            pool.runAll();
+            assertThat(cluster.runs).containsOnlyKeys(FIRING, NOW);
+        });
+    }
+
     @Configuration(proxyBeanMethods = false)
     @EnableAsync(proxyTargetClass = true)
     static class Asynchronous {}
@@ -84,6 +103,15 @@ class AsyncJobsTest {
 
         @Async
         @OncePerCluster("hourly")
+        @Scheduled(cron = "0 0 * * * *", zone = "UTC")
+        public void run() {}
+    }
+
+    static class Led {
+
+        @Async
+        @LeaderOnly("reports")
+        @OncePerCluster("led")
         @Scheduled(cron = "0 0 * * * *", zone = "UTC")
         public void run() {}
     }
