@@ -74,6 +74,16 @@ class AsyncJobsTest {
         });
     }
 
+    @Test
+    void anInheritedJobOfAnAsyncClassRunsWhenAskedFor() {
+        application.withBean(Inheriting.class).run(context -> {
+            context.getBean(Jobs.class).runNow("inherited");
+            pool.runAll();
+
+            assertThat(cluster.runs).containsOnlyKeys(NOW);
+        });
+    }
+
     @Configuration(proxyBeanMethods = false)
     @EnableAsync(proxyTargetClass = true)
     static class Asynchronous {}
@@ -115,4 +125,14 @@ class AsyncJobsTest {
         @Scheduled(cron = "0 0 * * * *", zone = "UTC")
         public void run() {}
     }
+
+    static class Inherited {
+
+        @OncePerCluster("inherited")
+        @Scheduled(cron = "0 0 * * * *", zone = "UTC")
+        public void run() {}
+    }
+
+    @Async
+    static class Inheriting extends Inherited {}
 }
