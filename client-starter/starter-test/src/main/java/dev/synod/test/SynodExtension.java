@@ -12,6 +12,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.context.support.TestConstructorUtils;
@@ -77,12 +79,13 @@ final class SynodExtension implements BeforeEachCallback, ParameterResolver {
                 : Optional.empty();
     }
 
+    /** A nested class has the extensions of the classes around it, also if it has some of its own. */
     private static boolean isSpring(ExtensionContext test) {
-        return test.getTestClass()
-                .filter(type ->
-                        TestContextAnnotationUtils.getMergedRepeatableAnnotations(type, ExtendWith.class).stream()
-                                .flatMap(extended -> Stream.of(extended.value()))
-                                .anyMatch(SpringExtension.class::isAssignableFrom))
-                .isPresent();
+        var search = MergedAnnotations.search(SearchStrategy.TYPE_HIERARCHY)
+                .withEnclosingClasses(TestContextAnnotationUtils::searchEnclosingClass);
+        return test.getTestClass().stream()
+                .flatMap(type -> search.from(type).stream(ExtendWith.class))
+                .flatMap(extended -> Stream.of(extended.synthesize().value()))
+                .anyMatch(SpringExtension.class::isAssignableFrom);
     }
 }
