@@ -57,14 +57,16 @@ final class SynodExtension implements BeforeEachCallback, ParameterResolver {
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
-        return parameter.getParameter().getType() == SynodControl.class && !(isSpring(test) && isSprings(parameter));
+        return parameter.getParameter().getType() == SynodControl.class
+                && !(isSpring(test) && isSprings(parameter, test));
     }
 
     /** Whether Spring's own extension resolves the parameter: JUnit allows only one resolver. */
-    private static boolean isSprings(ParameterContext parameter) {
+    private static boolean isSprings(ParameterContext parameter, ExtensionContext test) {
         return ParameterResolutionDelegate.isAutowirable(parameter.getParameter(), parameter.getIndex())
                 || (parameter.getDeclaringExecutable() instanceof Constructor<?> constructor
-                        && TestConstructorUtils.isAutowirableConstructor(constructor, key -> null));
+                        && TestConstructorUtils.isAutowirableConstructor(
+                                constructor, key -> test.getConfigurationParameter(key).orElse(null)));
     }
 
     @Override
