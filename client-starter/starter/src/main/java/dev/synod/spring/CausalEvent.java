@@ -17,9 +17,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>The event is published after the surrounding transaction has committed, also a reactive one, or after the method
  * has returned if there is no transaction. The events of a transaction are published in the order in which their
  * methods returned, and before Spring calls the transaction's other listeners. While they are published, the
- * transaction keeps its database connection. Transactions that Spring does not manage are not seen; with
- * {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are called before its event is
- * published.
+ * transaction keeps its database connection. Transactions that Spring does not manage are not seen, nor those of Kafka,
+ * JMS or RabbitMQ alone. With {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are
+ * called before its event is published.
  *
  * <p>If publishing fails, the caller gets the {@link SynodException}, but the method's work is not undone. After a
  * reactive transaction, the failure is logged instead.

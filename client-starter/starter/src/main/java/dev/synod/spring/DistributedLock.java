@@ -29,7 +29,11 @@ import org.springframework.core.annotation.AliasFor;
  * what the transaction has read before, such as a loaded JPA entity or any row in MySQL's REPEATABLE READ; only
  * {@link Fenced} or {@code @Version} notices that. And two transactions that lock a row and this lock in different
  * order wait for each other until {@link #waitAtMost}. Transactions that Spring does not manage, as with
- * {@code Connection.setAutoCommit(false)}, are not seen.
+ * {@code Connection.setAutoCommit(false)}, are not seen. Nor are those of Kafka, JMS or RabbitMQ alone: the lock is
+ * released before they commit.
+ *
+ * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. Otherwise it
+ * joins the finished transaction, and its writes may commit after the lock is released, or never.
  *
  * <p>If a subscriber cancels while a {@code @Transactional} method inside the call commits, the lock is held until that
  * commit has ended. That method must return a {@code Mono}, a {@code Flux} or Kotlin's {@code Flow}, or be a suspending
