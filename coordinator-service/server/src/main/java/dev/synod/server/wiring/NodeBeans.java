@@ -28,6 +28,7 @@ import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.NettyEventLoop;
+import dev.synod.server.transport.PeerAddress;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
@@ -148,7 +149,7 @@ class NodeBeans {
         plan.settings().address().ifPresent(address -> addresses.put(plan.self(), address));
         var door = plan.hasPeers() ? ClusterSettings.Door.OPEN : ClusterSettings.Door.NONE;
         var own = new NodeRelease(release(environment), plan.settings().level());
-        return new ClusterSettings(plan.clusterId(), addresses, door, () -> {
+        return new ClusterSettings(plan.clusterId(), addresses, door, PeerAddress::parse, () -> {
             var releases = peers.releases();
             releases.put(plan.self(), own);
             return releases;

@@ -96,6 +96,15 @@ class MembersTest {
         assertThat(coordinator.moved()).isEmpty();
     }
 
+    /** Such a member would never catch up, and no other could be added until somebody removes it. */
+    @Test
+    void anAddressToWhichNoNodeWouldConnectIsRefused() {
+        for (String wrong : List.of("10.0.0.256:7172", "10.0.4:7172", "synod-4..synod:7172", "[1:2]:7172")) {
+            http.post("/v1/cluster/members", "{\"id\":4,\"address\":\"" + wrong + "\"}").isInvalid("address");
+        }
+        assertThat(coordinator.moved()).isEmpty();
+    }
+
     @Test
     void aChangeThatThePresidentDeclinesIsRefusedWithItsSentence() {
         coordinator.stands(standing(FOUNDERS, FOUNDERS));

@@ -9,6 +9,7 @@ import dev.synod.node.NodeSettings;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.cluster.ClusterSettings;
+import dev.synod.server.transport.PeerAddress;
 import dev.synod.server.wiring.MachineClock;
 import java.time.Duration;
 import java.util.TreeMap;
@@ -75,7 +76,7 @@ class ServerUnderTest {
     ClusterSettings facts() {
         var addresses = new TreeMap<NodeId, String>();
         addresses.put(SELF, "localhost:7172");
-        return new ClusterSettings("test", addresses, ClusterSettings.Door.OPEN, TreeMap::new);
+        return new ClusterSettings("test", addresses, ClusterSettings.Door.OPEN, PeerAddress::parse, TreeMap::new);
     }
 
     @Bean

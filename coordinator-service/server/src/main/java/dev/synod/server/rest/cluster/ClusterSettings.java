@@ -5,6 +5,7 @@ import dev.synod.paxos.NodeId;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -12,12 +13,14 @@ import java.util.function.Supplier;
  *
  * @param addresses of nodes, for connections between nodes; the ledger has the addresses of later members
  * @param door whether this instance can connect to other nodes
+ * @param addressCheck throws an {@link IllegalArgumentException} for an address to which no node would connect
  * @param releases the releases of this node and of the nodes that are connected to it
  */
 public record ClusterSettings(
         String clusterId,
         SortedMap<NodeId, String> addresses,
         Door door,
+        Consumer<String> addressCheck,
         Supplier<SortedMap<NodeId, NodeRelease>> releases) {
 
     public ClusterSettings {

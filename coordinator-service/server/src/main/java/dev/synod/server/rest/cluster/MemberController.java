@@ -64,7 +64,7 @@ class MemberController {
     Result<Members> add(@RequestBody AddMemberRequest body, HttpServletRequest request) {
         RequestValidation validation = new RequestValidation();
         Optional<NodeId> id = id("id", body.id(), validation);
-        Optional<String> address = validation.readRequired("address", body.address(), MemberController::address);
+        Optional<String> address = validation.readRequired("address", body.address(), this::address);
         OperatorReason reason = new OperatorReason(Caller.of(request).name(), body.reason());
         reason.check(validation);
         validation.check();
@@ -146,7 +146,7 @@ class MemberController {
         return new NodeId((int) number);
     }
 
-    private static String address(String text) {
+    private String address(String text) {
         var parts = ADDRESS.matcher(text);
         if (text.length() > LONGEST_ADDRESS || !parts.matches()) {
             throw new IllegalArgumentException(
@@ -156,6 +156,11 @@ class MemberController {
         int port = Integer.parseInt(parts.group(2));
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("must have a port from 1 to 65535");
+        }
+        try {
+            settings.addressCheck().accept(text);
+        } catch (IllegalArgumentException noHost) {
+            throw new IllegalArgumentException("must have a valid host name or IP address before the port", noHost);
         }
         return text;
     }

@@ -105,7 +105,8 @@ class ClusterMapperTest {
     }
 
     private List<Cluster.Member> members(NodeId self, NodeStatus.Role role, NodeStatus.Peer... peers) {
-        var facts = new ClusterSettings("test", new TreeMap<>(), ClusterSettings.Door.OPEN, () -> connected);
+        var facts = new ClusterSettings(
+                "test", new TreeMap<>(), ClusterSettings.Door.OPEN, address -> {}, () -> connected);
         return new ClusterMapper(facts, status(self, role, List.of(peers))).cluster().members();
     }
 
