@@ -12,6 +12,7 @@ import dev.synod.server.rest.http.Admission;
 import dev.synod.server.rest.http.AdmissionValve;
 import dev.synod.server.rest.http.ApiRequestInterceptor;
 import dev.synod.server.rest.http.BodyLimit;
+import dev.synod.server.rest.http.ContentTypeValve;
 import dev.synod.server.rest.http.DirectFilter;
 import dev.synod.server.rest.http.DirectRequests;
 import dev.synod.server.rest.http.ErrorPage;
@@ -292,7 +293,7 @@ public class RestConfiguration {
                     .description("requests that were refused before they were read, because of too many others")
                     .register(registry);
             WatchedProtocol.use(tomcat, admission, SingletonSupplier.of(() -> Optional.of(direct.getObject())));
-            tomcat.addEngineValves(meters, new AdmissionValve(admission, mapper));
+            tomcat.addEngineValves(meters, new AdmissionValve(admission, mapper), new ContentTypeValve());
             tomcat.addContextCustomizers(
                     context -> context.getParent().getPipeline().addValve(new ProblemValve(mapper)));
         };

@@ -262,6 +262,16 @@ class MalformedRequestsTest {
                 .isInvalid("Content-Type");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"*/*", "application/*", "application/*+json"})
+    void aContentTypeWithAWildcardCountsAsNone(String type) {
+        http.send(http.to("/v1/sessions/p@1/keep-alive")
+                        .header("Content-Type", type)
+                        .POST(BodyPublishers.ofString("{}")))
+                .is(ProblemType.UNSUPPORTED_MEDIA_TYPE);
+        http.send(http.to("/nothing").header("Content-Type", type).GET()).is(ProblemType.NOT_FOUND);
+    }
+
     @Test
     void anIdempotencyKeyThatIsUnreadable() {
         for (String key : new String[] {"", "a b", LONG}) {
