@@ -73,7 +73,7 @@ class PlainConnection implements AutoCloseable {
         return head.toString();
     }
 
-    private String upTo(String end) {
+    String upTo(String end) {
         var text = new StringBuilder();
         while (text.indexOf(end) < 0) {
             text.append(read(1));

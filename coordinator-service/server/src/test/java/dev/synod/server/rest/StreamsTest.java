@@ -26,6 +26,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletRequest;
 import tools.jackson.databind.json.JsonMapper;
@@ -93,6 +95,19 @@ class StreamsTest {
         }
         try (Open stream = open(Optional.of(first))) {
             assertThat(stream.event().get(1)).isNotEqualTo("id: " + first);
+        }
+    }
+
+    /** For the client, the answer is complete after the headers. So it uses the connection again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/elections/e/stream", "/v1/topics/t/stream", "/v1/cluster/stream"})
+    void endAfterTheHeadersForAHeadRequest(String path) throws IOException {
+        try (var connection = PlainConnection.to(http.port())) {
+            connection.send("HEAD " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            assertThat(connection.upTo("\r\n\r\n")).startsWith("HTTP/1.1 200").contains("text/event-stream");
+
+            assertThat(connection.ask("GET /v1/cluster HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+                    .startsWith("HTTP/1.1 200");
         }
     }
 

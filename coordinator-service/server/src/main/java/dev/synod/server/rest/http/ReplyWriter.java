@@ -10,6 +10,7 @@ import dev.synod.service.Deferred;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.EOFException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -97,11 +98,28 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
             case Reply other -> other;
             case null, default -> throw new IllegalStateException("neither a Result nor a Reply: " + value);
         };
-        if (reply instanceof Reply.Streamed || !request.getMethod().equals("GET")) {
+        if (reply instanceof Reply.Streamed streamed && request.getMethod().equals("HEAD")) {
+            write(headersOf(streamed), status, response);
+        } else if (reply instanceof Reply.Streamed || !request.getMethod().equals("GET")) {
             write(reply, status, response); // streams count their news, and other answers are like their requests
         } else {
             unread.write(ClientConnection.of(request), USUAL_BYTES + size(reply), () -> write(reply, status, response));
         }
+    }
+
+    /**
+     * A stream that ends after its headers, as if its client had gone. The client of a HEAD request reads no more, and
+     * its next request on this connection would wait for the stream's end.
+     */
+    private static Reply headersOf(Reply.Streamed reply) {
+        Reply.Stream headers = client -> reply.stream().writeTo(new FilterOutputStream(client) {
+            @Override
+            public void flush() throws IOException {
+                super.flush();
+                throw new EOFException("the answer to a HEAD request has no body");
+            }
+        });
+        return new Reply.Streamed(headers, reply.position(), reply.known());
     }
 
     private static long size(Reply reply) {
