@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import ch.qos.logback.classic.LoggerContext;
 import dev.synod.node.Journal;
 import dev.synod.node.Node;
 import dev.synod.node.NodeClock;
@@ -25,6 +26,7 @@ import dev.synod.server.ops.StorageHealth;
 import dev.synod.server.ops.SynodInfoContributor;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.cluster.ClusterSettings;
+import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.NettyEventLoop;
@@ -254,6 +256,11 @@ class NodeBeans {
                 .settings(
                         hasDirectory ? Optional.of(plan.directory()) : Optional.empty(),
                         environment.containsProperty(ApiSecurityConfiguration.FILE));
+    }
+
+    @Bean
+    ErrorLogLimit errorLogLimit() {
+        return new ErrorLogLimit((LoggerContext) LoggerFactory.getILoggerFactory(), System::nanoTime);
     }
 
     @Bean
