@@ -191,6 +191,17 @@ class ShedLockTest {
     }
 
     @Test
+    void bothTimesMayBeEndless() {
+        var millennium = Duration.ofDays(365_000);
+
+        locked(millennium, millennium).unlock();
+        synod.advance(SECOND);
+
+        assertThat(process.isFree(NAME)).isFalse();
+        assertThat(provider.held()).isZero();
+    }
+
+    @Test
     void onlyWorkThatGoesOnKeepsAShutdownWaiting() {
         var lock = locked(HALF_A_DAY, HALF_A_DAY);
         assertThat(provider.held()).isEqualTo(1);

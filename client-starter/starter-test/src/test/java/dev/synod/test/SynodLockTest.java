@@ -7,6 +7,7 @@ import dev.synod.client.SynodException;
 import dev.synod.spring.adapter.LockLostException;
 import dev.synod.spring.adapter.SynodLock;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -292,6 +293,17 @@ class SynodLockTest {
 
         assertThatThrownBy(ledger::tryLock).isInstanceOf(SynodException.class);
         assertThat(ledger.lease()).isEmpty();
+    }
+
+    @Test
+    void aTimeToLiveMayBeEndless() {
+        ledger.lock(ChronoUnit.FOREVER.getDuration());
+        synod.advance(SECOND);
+        assertThat(process.isFree("ledger")).isFalse();
+
+        ledger.unlock();
+
+        assertThat(process.isFree("ledger")).isTrue();
     }
 
     @Test

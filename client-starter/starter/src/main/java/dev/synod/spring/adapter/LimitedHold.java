@@ -33,10 +33,11 @@ final class LimitedHold implements Lease {
     private record Limit(long deadline, Duration length, Timers.Timer timer) {}
 
     /** Sets a new limit, which begins now. Does nothing if the lock is over. */
-    synchronized void limit(Duration length) {
+    synchronized void limit(Duration wanted) {
         if (!isValid()) {
             return;
         }
+        var length = Timers.finite(wanted);
         limit.ifPresent(before -> before.timer().cancel());
         long deadline = timing.timers().nanos() + length.toNanos();
         limit = Optional.of(new Limit(deadline, length, timing.timers().after(length, this::endAtLimit)));

@@ -89,7 +89,8 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
         /** What is left of {@code lockAtLeastFor}. */
         private Duration rest() {
-            var rest = lockConfiguration.getLockAtLeastFor().minusNanos(timing.timers().nanos() - begun);
+            var least = Timers.finite(lockConfiguration.getLockAtLeastFor());
+            var rest = least.minusNanos(timing.timers().nanos() - begun);
             return rest.isNegative() ? Duration.ZERO : rest;
         }
 
