@@ -38,6 +38,8 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     /** Locks under which work is running, each with the action for its end. */
     private final Map<LimitedHold, Runnable> working = new ConcurrentHashMap<>();
 
+    private final PendingHolds pending = new PendingHolds();
+
     /** Lock names are the prefix and ShedLock's name. Applications with the same prefix in one cluster share them. */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix) {
         this.locks = locks;
@@ -66,10 +68,10 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         return new Kept(hold, configuration);
     }
 
-    /** Number of locks under which work is running, without lost ones. */
+    /** Number of locks under which work is running or has yet to commit, without lost ones. */
     @Override
     public int held() {
-        return (int) working.keySet().stream().filter(LimitedHold::isValid).count();
+        return (int) working.keySet().stream().filter(LimitedHold::isValid).count() + pending.count();
     }
 
     /** A lock that can be unlocked before it may be released. ShedLock ensures that it is unlocked once. */
@@ -96,6 +98,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
         @Override
         protected void doUnlock() {
+            pending.add(hold);
             end();
             if (!rest().isZero() && hold.isValid()) {
                 TransactionEnd.afterCompletion(status -> timing.timers()

@@ -21,6 +21,7 @@ import java.util.concurrent.locks.Lock;
 public final class ThreadLocks implements OwnedLock {
 
     private final ConcurrentHashMap<Owner, Owned> owned = new ConcurrentHashMap<>();
+    private final PendingHolds pending = new PendingHolds();
     private final Locks locks;
     private final LimitedHold.Timing timing;
 
@@ -50,10 +51,10 @@ public final class ThreadLocks implements OwnedLock {
         return new SynodLock(this, name);
     }
 
-    /** Number of locks that threads hold now, without lost ones. */
+    /** Number of locks that threads or their transactions hold now, without lost ones. */
     @Override
     public int held() {
-        return (int) owned.values().stream().filter(each -> each.hold.isValid()).count();
+        return (int) owned.values().stream().filter(each -> each.hold.isValid()).count() + pending.count();
     }
 
     Optional<Owned> mine(String lock) {
@@ -78,6 +79,7 @@ public final class ThreadLocks implements OwnedLock {
     /** Releases the lock. Returns whether it was still valid. */
     boolean giveBack(String lock, Owned mine) {
         VarHandle.releaseFence();
+        pending.add(mine.hold);
         owned.remove(new Owner(Thread.currentThread(), lock));
         mine.unlocked.run();
         return mine.hold.giveBack();
