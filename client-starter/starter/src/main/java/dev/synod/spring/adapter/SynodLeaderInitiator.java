@@ -61,7 +61,9 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
             } finally {
                 yielding.decrementAndGet();
             }
-            candidacy.ifPresent(Elections.Candidacy::standAgain);
+            if (running.get()) {
+                candidacy.ifPresent(Elections.Candidacy::standAgain);
+            }
         }
 
         @Override

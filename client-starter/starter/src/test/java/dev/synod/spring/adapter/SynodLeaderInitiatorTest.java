@@ -23,6 +23,7 @@ class SynodLeaderInitiatorTest {
     private final Lead lead = new Lead();
     private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(Stood::new, "reports", this::hear);
     private Runnable whileGranted = () -> {};
+    private boolean stands = true;
     private Context context = () -> false;
 
     private void hear(Object event) {
@@ -112,6 +113,18 @@ class SynodLeaderInitiatorTest {
         assertThat(heard).containsExactly("granted", "revoked");
     }
 
+    /** It would get the lead and start no endpoints, so no process would work. */
+    @Test
+    void aYieldAfterTheStopDoesNotEnterTheElectionAgain() {
+        initiator.start();
+        initiator.stand();
+        initiator.stop();
+
+        context.yield();
+
+        assertThat(stands).isFalse();
+    }
+
     private void workWhileItLeads() throws InterruptedException {
         var working = new CountDownLatch(1);
         whileGranted = () -> {
@@ -183,7 +196,7 @@ class SynodLeaderInitiatorTest {
 
         @Override
         public boolean stands() {
-            return true;
+            return stands;
         }
 
         @Override
@@ -202,9 +215,13 @@ class SynodLeaderInitiatorTest {
         }
 
         @Override
-        public void withdraw() {}
+        public void withdraw() {
+            stands = false;
+        }
 
         @Override
-        public void standAgain() {}
+        public void standAgain() {
+            stands = true;
+        }
     }
 }
