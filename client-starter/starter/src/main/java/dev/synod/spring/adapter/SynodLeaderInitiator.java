@@ -58,6 +58,7 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
             try {
                 revoked();
                 candidacy.ifPresent(Elections.Candidacy::withdraw);
+                revokedIfOver();
             } finally {
                 yielding.decrementAndGet();
             }
@@ -128,6 +129,13 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
 
     private synchronized void revoked(Leadership lead) {
         if (told.filter(lead::equals).isPresent()) {
+            revoked();
+        }
+    }
+
+    /** For a lead that was granted just before a withdrawal, which reports no loss. */
+    private synchronized void revokedIfOver() {
+        if (told.filter(lead -> !lead.isValid()).isPresent()) {
             revoked();
         }
     }

@@ -23,6 +23,8 @@ class SynodLeaderInitiatorTest {
     private final Lead lead = new Lead();
     private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(Stood::new, "reports", this::hear);
     private Runnable whileGranted = () -> {};
+    private Runnable whileWithdrawing = () -> {};
+    private Consumer<Leadership> grants = granted -> {};
     private boolean stands = true;
     private Context context = () -> false;
 
@@ -125,6 +127,22 @@ class SynodLeaderInitiatorTest {
         assertThat(stands).isFalse();
     }
 
+    /** A withdrawal reports no loss, so the endpoints would work on beside those of the next leader. */
+    @Test
+    void aLeadThatIsGrantedDuringAYieldIsRevoked() {
+        initiator.start();
+        initiator.stand();
+        var next = new Lead();
+        whileWithdrawing = () -> {
+            grants.accept(next);
+            next.isLost = true;
+        };
+
+        context.yield();
+
+        assertThat(heard).containsExactly("granted", "revoked", "granted", "revoked");
+    }
+
     private void workWhileItLeads() throws InterruptedException {
         var working = new CountDownLatch(1);
         whileGranted = () -> {
@@ -211,11 +229,13 @@ class SynodLeaderInitiatorTest {
 
         @Override
         public void onGranted(Consumer<Leadership> listener) {
+            grants = listener;
             listener.accept(lead);
         }
 
         @Override
         public void withdraw() {
+            whileWithdrawing.run();
             stands = false;
         }
 
