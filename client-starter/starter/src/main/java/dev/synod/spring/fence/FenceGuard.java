@@ -114,8 +114,8 @@ public final class FenceGuard {
 
     /**
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
-     * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if a
-     * listener calls this just before the commit: Spring makes no later check then, so this one locks the row.
+     * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if
+     * this is called when the commit has begun: Spring makes no later check then, so this one locks the row.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
      * @throws IllegalStateException if a suspended transaction of this thread has stored a token in the row
@@ -140,7 +140,7 @@ public final class FenceGuard {
             }
             var lastCheck = new BeforeCommit(name, fencingToken, row.isolation());
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (ListenerPhase.BEFORE_COMMIT.isCurrent()) {
+            if (ListenerPhase.hasCommitBegun()) {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });

@@ -1,28 +1,56 @@
 package dev.synod.spring.transaction;
 
+import java.lang.StackWalker.StackFrame;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * A phase in which Spring calls the listeners of a transaction. Spring records it nowhere, so it is read from the
+ * The phase in which Spring calls the listeners of a transaction. Spring records it nowhere, so it is read from the
  * thread's stack. Loaded only if Spring's transactions are on the class path.
  */
-public enum ListenerPhase {
-    /** Spring has made its list of listeners, and does not call {@code beforeCommit} of one that is added now. */
-    BEFORE_COMMIT("triggerBeforeCommit"),
-    /** The transaction is over, but its connection is still bound to the thread. */
-    AFTER_COMPLETION("invokeAfterCompletion");
+public final class ListenerPhase {
 
-    private static final String CALLER = TransactionSynchronizationUtils.class.getName();
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private final String method;
+    /** The methods of a listener in which the transaction's connection can still write. */
+    private static final Set<String> OF_COMMIT = Set.of("beforeCommit", "beforeCompletion", "afterCommit");
 
-    ListenerPhase(String method) {
-        this.method = method;
+    private ListenerPhase() {}
+
+    /**
+     * Whether the commit of the current transaction has begun. Spring then does not call {@code beforeCommit} of a
+     * listener that is added now. In a new transaction that a listener has begun, the result may be true too early.
+     */
+    public static boolean hasCommitBegun() {
+        return isCalledBy(frame -> isOfCurrentListener(frame) || isOfLastFlush(frame));
     }
 
-    /** Whether the current thread works for a listener of this phase, perhaps in a new transaction. */
-    public boolean isCurrent() {
-        return StackWalker.getInstance().walk(frames -> frames.anyMatch(
-                frame -> frame.getClassName().equals(CALLER) && frame.getMethodName().equals(method)));
+    /**
+     * Whether a transaction is over, but its connection is still bound to the thread. Also true in a new transaction
+     * of a listener.
+     */
+    static boolean isAfterCompletion() {
+        return isCalledBy(frame -> frame.getDeclaringClass() == TransactionSynchronizationUtils.class
+                && frame.getMethodName().equals("invokeAfterCompletion"));
+    }
+
+    /** The listeners of a suspended transaction are not in Spring's list. */
+    private static boolean isOfCurrentListener(StackFrame frame) {
+        return OF_COMMIT.contains(frame.getMethodName())
+                && TransactionSynchronizationManager.getSynchronizations().stream()
+                        .anyMatch(frame.getDeclaringClass()::isInstance);
+    }
+
+    /** JPA writes its entities, and calls their callbacks, when the transaction manager commits. */
+    private static boolean isOfLastFlush(StackFrame frame) {
+        return AbstractPlatformTransactionManager.class.isAssignableFrom(frame.getDeclaringClass())
+                && frame.getMethodName().equals("doCommit");
+    }
+
+    private static boolean isCalledBy(Predicate<StackFrame> caller) {
+        return STACK.walk(frames -> frames.anyMatch(caller));
     }
 }

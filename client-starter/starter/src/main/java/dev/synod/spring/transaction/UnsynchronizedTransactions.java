@@ -39,7 +39,7 @@ public final class UnsynchronizedTransactions {
                         .anyMatch(resource -> resource instanceof ResourceHolderSupport holder
                                 && holder.isSynchronizedWithTransaction()
                                 && isOfDatabase(holder.getClass()))
-                && !ListenerPhase.AFTER_COMPLETION.isCurrent();
+                && !ListenerPhase.isAfterCompletion();
     }
 
     private static boolean isOfDatabase(Class<?> type) {

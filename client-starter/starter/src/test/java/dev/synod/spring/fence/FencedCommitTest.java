@@ -1,0 +1,167 @@
+package dev.synod.spring.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.spring.Fenced;
+import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.fence.FencedApplicationTest.Scripted;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.Id;
+import jakarta.persistence.PostPersist;
+import jakarta.persistence.Transient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Is a method fenced in each step of a commit, although Spring no longer calls the last check? */
+class FencedCommitTest {
+
+    private final String name = "ledger-" + UUID.randomUUID();
+
+    /** For each call, whether the next holder would have had to wait for it. */
+    private final List<Boolean> locked = new ArrayList<>();
+
+    private final ApplicationContextRunner postgres = new ApplicationContextRunner()
+            .withPropertyValues(
+                    "spring.datasource.url=" + Postgres.url(),
+                    "spring.datasource.username=postgres",
+                    "synod.client.fence.initialize=always")
+            .withConfiguration(FencedApplicationTest.JDBC)
+            .withBean(Ledger.class);
+
+    @ParameterizedTest
+    @EnumSource
+    void aMethodThatJoinsTheCommitLocksItsRow(Step step) {
+        postgres.run(application -> {
+            commit(application, () -> step.add(() -> ledger(application).joining(this::noteLock)));
+
+            assertThat(locked).containsExactly(true);
+        });
+    }
+
+    /** Its own last check is enough. With an earlier lock, a holder that pauses would block the next one. */
+    @ParameterizedTest
+    @EnumSource
+    void aMethodWithItsOwnTransactionLocksNothingWhileItWorks(Step step) {
+        postgres.run(application -> {
+            commit(application, () -> step.add(() -> ledger(application).alone(this::noteLock)));
+
+            assertThat(locked).containsExactly(false);
+        });
+    }
+
+    @Test
+    void aMethodThatAnEntityCallsInTheLastFlushLocksItsRow() {
+        postgres.withConfiguration(AutoConfigurations.of(HibernateJpaAutoConfiguration.class))
+                .withPropertyValues("spring.jpa.hibernate.ddl-auto=create-drop")
+                .withBean(PersistenceManagedTypes.class, () -> PersistenceManagedTypes.of(Receipt.class.getName()))
+                .run(application -> {
+                    var receipt = new Receipt();
+                    receipt.whenStored = () -> ledger(application).joining(this::noteLock);
+
+                    commit(application, () -> application.getBean(EntityManager.class).persist(receipt));
+
+                    assertThat(locked).containsExactly(true);
+                });
+    }
+
+    private static Ledger ledger(ApplicationContext application) {
+        return application.getBean(Ledger.class);
+    }
+
+    /** Commits a transaction under the token 7, which the guard row already has. */
+    private void commit(ApplicationContext application, Runnable work) {
+        application.getBean(FenceGuard.class).raise(name, 7);
+        under(7, () -> application.getBean(TransactionTemplate.class).executeWithoutResult(status -> work.run()));
+    }
+
+    private void under(long token, Runnable work) {
+        CurrentLease.with(new Scripted(name, token, true), () -> {
+            work.run();
+            return 0;
+        });
+    }
+
+    private void noteLock() {
+        locked.add(new JdbcTemplate(Postgres.shared())
+                .queryForList("select name from synod_fence where name = ? for update skip locked", name)
+                .isEmpty());
+    }
+
+    /** In all of them, the transaction's connection can still write. */
+    enum Step {
+        BEFORE_COMMIT,
+        BEFORE_COMPLETION,
+        AFTER_COMMIT;
+
+        /** Does the work in this step of the current transaction. */
+        void add(Runnable work) {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    runIn(BEFORE_COMMIT, work);
+                }
+
+                @Override
+                public void beforeCompletion() {
+                    runIn(BEFORE_COMPLETION, work);
+                }
+
+                @Override
+                public void afterCommit() {
+                    runIn(AFTER_COMMIT, work);
+                }
+            });
+        }
+
+        private void runIn(Step current, Runnable work) {
+            if (current == this) {
+                work.run();
+            }
+        }
+    }
+
+    static class Ledger {
+
+        @Fenced
+        public void joining(Runnable work) {
+            work.run();
+        }
+
+        @Fenced
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void alone(Runnable work) {
+            work.run();
+        }
+    }
+
+    @Entity(name = "receipt")
+    static class Receipt {
+
+        @Id
+        long id;
+
+        @Transient
+        Runnable whenStored = () -> {};
+
+        @PostPersist
+        void stored() {
+            whenStored.run();
+        }
+    }
+}
