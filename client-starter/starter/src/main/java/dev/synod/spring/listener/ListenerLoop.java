@@ -160,7 +160,9 @@ final class ListenerLoop {
             return kept.getAsLong();
         }
         long first = listener.from() == From.EARLIEST ? earliest() : latest();
-        dependencies.cursor().begin(reader, first);
+        if (goesOn()) { // else the search for the last event may have ended early
+            dependencies.cursor().begin(reader, first);
+        }
         return first;
     }
 

@@ -1,0 +1,126 @@
+package dev.synod.spring.listener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.clock.CausalStamp;
+import dev.synod.api.clock.LamportClock;
+import dev.synod.api.clock.VectorClock;
+import dev.synod.api.event.Event;
+import dev.synod.client.Events;
+import dev.synod.client.Leadership;
+import dev.synod.client.MachineTimers;
+import dev.synod.spring.CausalListener.From;
+import dev.synod.spring.CausalListener.WhenTrimmed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Does a listener with {@code from = LATEST} begin after the last event, also if its first reader stops early? */
+@Timeout(60)
+class ListenerLoopTest {
+
+    private static final long LAST = 5;
+
+    private OptionalLong cursor = OptionalLong.empty();
+    private long leadEndsAt;
+    private boolean isLeading;
+
+    @Test
+    void aReaderThatStopsWhileItLooksForTheLastEventLeavesNoEarlierCursor() throws NoSuchMethodException {
+        readUntil(2);
+        assertThat(cursor).isEmpty();
+
+        readUntil(LAST + 1);
+        assertThat(cursor).hasValue(LAST);
+    }
+
+    /** Leads until it has asked for this event, or waits for new ones. */
+    private void readUntil(long sequence) throws NoSuchMethodException {
+        leadEndsAt = sequence;
+        isLeading = true;
+        var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), JsonMapper.shared());
+        try (var timers = new MachineTimers()) {
+            var dependencies = new ListenerDependencies(
+                    election -> {
+                        throw new UnsupportedOperationException();
+                    },
+                    new Topic(),
+                    timers,
+                    new Cursor(),
+                    new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0),
+                    (reader, event, call) -> call.run());
+            var listener = new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
+            new ListenerLoop(listener, new Lead(), dependencies).run();
+        }
+    }
+
+    /** Has one event on each page. */
+    private final class Topic implements Events {
+
+        @Override
+        public Event publish(String topic, Publication publication) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Event> after(String topic, long sequence, Duration wait) {
+            long next = sequence + 1;
+            isLeading &= wait.isZero() && (next > LAST || next < leadEndsAt);
+            return next > LAST ? List.of() : List.of(event(topic, next));
+        }
+
+        private static Event event(String topic, long sequence) {
+            var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
+            return new Event("app:1", topic, sequence, "placed", Optional.empty(), 7, 1, List.of(), stamp, Instant.MIN);
+        }
+    }
+
+    private final class Cursor implements CausalCursor {
+
+        @Override
+        public OptionalLong take(Reader reader) {
+            return cursor;
+        }
+
+        @Override
+        public void begin(Reader reader, long sequence) {
+            cursor = OptionalLong.of(sequence);
+        }
+
+        @Override
+        public void move(Reader reader, long sequence, Runnable work) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private final class Lead implements Leadership {
+
+        @Override
+        public String name() {
+            return "newest";
+        }
+
+        @Override
+        public long fencingToken() {
+            return 7;
+        }
+
+        @Override
+        public boolean isValid() {
+            return isLeading;
+        }
+
+        @Override
+        public Duration remaining() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public void onLost(Runnable action) {}
+    }
+}
