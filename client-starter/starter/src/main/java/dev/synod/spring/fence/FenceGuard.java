@@ -48,7 +48,7 @@ public final class FenceGuard {
      * @throws StaleFencingTokenException if the row has a larger token
      */
     public void raise(String name, long fencingToken) {
-        LockedRow.requireNotSuspended(dataSource, name);
+        LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
             return;
         }
@@ -118,7 +118,7 @@ public final class FenceGuard {
      * this is called when the commit has begun: Spring makes no later check then, so this one locks the row.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
-     * @throws IllegalStateException if a suspended transaction of this thread has stored a token in the row
+     * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
      */
     public void guard(String name, long fencingToken) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
@@ -130,7 +130,7 @@ public final class FenceGuard {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
                     + " transaction: define a FenceGuard bean for the DataSource of the transaction manager");
         }
-        LockedRow.requireNotSuspended(dataSource, name);
+        LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
             var row = new GuardRow(connection, name, fencingToken);
             var seen = row.look();
@@ -207,6 +207,7 @@ public final class FenceGuard {
             // A read-only transaction needs no check, and must not lock rows.
             if (!readOnly) {
                 inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
+                LockedRow.noteCheck(dataSource, name, fencingToken);
             }
         }
     }

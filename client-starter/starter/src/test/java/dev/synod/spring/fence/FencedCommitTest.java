@@ -1,6 +1,7 @@
 package dev.synod.spring.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
@@ -78,6 +79,31 @@ class FencedCommitTest {
 
                     assertThat(locked).containsExactly(true);
                 });
+    }
+
+    /** The database sees no deadlock, and would wait for ever without the timeout that this test sets. */
+    @Test
+    void aListenerWithALargerTokenDoesNotWaitForTheLastCheckOfItsCaller() {
+        postgres.withPropertyValues("spring.datasource.hikari.connection-init-sql=set lock_timeout = '5s'")
+                .run(application -> assertThatThrownBy(() -> commitWithListener(application, 8))
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("would wait for its own caller"));
+    }
+
+    @Test
+    void aListenerWithTheSameTokenHasItsOwnTransactionAfterTheLastCheckOfItsCaller() {
+        postgres.run(application -> {
+            commitWithListener(application, 7);
+
+            assertThat(locked).containsExactly(true);
+        });
+    }
+
+    /** Commits a fenced transaction, whose listener has a fenced one of its own under this token. */
+    private void commitWithListener(ApplicationContext application, long token) {
+        var ledger = ledger(application);
+        Runnable listener = () -> under(token, () -> ledger.alone(this::noteLock));
+        commit(application, () -> ledger.joining(() -> Step.BEFORE_COMMIT.add(listener)));
     }
 
     private static Ledger ledger(ApplicationContext application) {
