@@ -169,9 +169,9 @@ final class ListenerLoop {
     /** A cursor in a database outlives the topic if the cluster is installed again, or restored from a backup. */
     private void requireInTopic(long passed) {
         if (beyondTopic == null || beyondTopic.passed() != passed) {
-            beyondTopic = passed == 0 || wasPublished(passed)
-                    ? null
-                    : new CursorBeyondTopicException(listener.topic(), passed, latest());
+            // In this order, because only the archive may have the cursor's own event, and it may be down.
+            boolean isInTopic = passed == 0 || wasPublished(passed + 1) || wasPublished(passed);
+            beyondTopic = isInTopic ? null : new CursorBeyondTopicException(listener.topic(), passed, latest());
         }
         if (beyondTopic != null) {
             throw beyondTopic;

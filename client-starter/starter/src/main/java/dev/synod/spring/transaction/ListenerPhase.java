@@ -4,6 +4,7 @@ import java.lang.StackWalker.StackFrame;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
@@ -39,7 +40,8 @@ public final class ListenerPhase {
 
     /** The listeners of a suspended transaction are not in Spring's list. */
     private static boolean isOfCurrentListener(StackFrame frame) {
-        return OF_COMMIT.contains(frame.getMethodName())
+        return TransactionSynchronization.class.isAssignableFrom(frame.getDeclaringClass()) // a name costs more
+                && OF_COMMIT.contains(frame.getMethodName())
                 && TransactionSynchronizationManager.getSynchronizations().stream()
                         .anyMatch(frame.getDeclaringClass()::isInstance);
     }
