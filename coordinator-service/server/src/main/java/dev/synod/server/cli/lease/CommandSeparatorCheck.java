@@ -16,7 +16,11 @@ final class CommandSeparatorCheck implements IParameterPreprocessor {
     /** @param unread the command, on top, and all arguments after it */
     @Override
     public boolean preprocess(Stack<String> unread, CommandSpec verb, ArgSpec command, Map<String, Object> unused) {
-        var all = verb.commandLine().getParseResult().originalArgs();
+        var read = verb.commandLine().getParseResult();
+        if (!read.unmatched().isEmpty()) {
+            return false; // the parser names the unknown option, whose value may have been taken for the name
+        }
+        var all = read.originalArgs();
         boolean isSeparated = all.subList(0, all.size() - unread.size()).contains("--");
         if (!isSeparated && unread.stream().anyMatch(word -> word.startsWith("-") && !word.equals("-"))) {
             throw new ParameterException(
