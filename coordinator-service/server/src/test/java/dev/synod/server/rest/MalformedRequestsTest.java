@@ -1,9 +1,11 @@
 package dev.synod.server.rest;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.HexFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -290,12 +292,30 @@ class MalformedRequestsTest {
 
     @Test
     void aBodyThatIsNotUtf8() {
-        byte[] latin1 = "{\"process\":\"\u00e4\"}".getBytes(java.nio.charset.StandardCharsets.ISO_8859_1);
+        byte[] latin1 = "{\"process\":\"\u00e4\"}".getBytes(ISO_8859_1);
 
         http.send(http.to("/v1/sessions")
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofByteArray(latin1)))
                 .is(ProblemType.INVALID_REQUEST);
+    }
+
+    /** Jackson would read the first three as a slash, and the others as characters that Unicode does not have. */
+    @ParameterizedTest
+    @ValueSource(strings = {"c0af", "e080af", "f08080af", "f4908080", "f7bfbfbf"})
+    void aSequenceThatUtf8Forbids(String hex) {
+        var forbidden = new String(HexFormat.of().parseHex(hex), ISO_8859_1);
+        for (int padding : new int[] {0, 100_000}) { // a large body is read as a stream
+            byte[] body = ("{\"session\":\"p@1\",\"type\":\"t\"," + " ".repeat(padding)
+                            + "\"data\":[\"" + forbidden + "\"]}")
+                    .getBytes(ISO_8859_1);
+
+            var answer = http.send(http.to("/v1/topics/t/events")
+                    .header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofByteArray(body)));
+
+            assertThat(answer.is(ProblemType.INVALID_REQUEST).text("detail")).contains("UTF-8");
+        }
     }
 
     @Test

@@ -40,22 +40,15 @@ public final class UncachedJsonFactory extends JsonFactory {
 
     @Override
     protected JsonParser _createParser(ObjectReadContext read, IOContext io, InputStream in) {
-        return parser(read, new ByteSourceJsonBootstrapper(io, in), newNames());
+        return parser(read, new ByteSourceJsonBootstrapper(io, Utf8Check.of(in)), newNames());
     }
 
     @Override
     protected JsonParser _createParser(ObjectReadContext read, IOContext io, byte[] bytes, int from, int length) {
-        var names = mayShare(bytes, from, length) ? sharedNames() : newNames();
+        // This also refuses 0xFF. Jackson fills names with it, so it would not see it in a name that it knows.
+        new Utf8Check().next(bytes, from, length);
+        var names = length <= SMALL_BYTES ? sharedNames() : newNames();
         return parser(read, new ByteSourceJsonBootstrapper(io, bytes, from, length), names);
-    }
-
-    /** Jackson fills names with the byte 0xFF, which UTF-8 forbids. So it would not see it in a name that it knows. */
-    private static boolean mayShare(byte[] bytes, int from, int length) {
-        boolean isPlain = length <= SMALL_BYTES;
-        for (int at = from; isPlain && at < from + length; at++) {
-            isPlain = bytes[at] != (byte) 0xFF;
-        }
-        return isPlain;
     }
 
     private JsonParser parser(ObjectReadContext read, ByteSourceJsonBootstrapper source, Names names) {
