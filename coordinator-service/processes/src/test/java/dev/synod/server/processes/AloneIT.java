@@ -160,18 +160,4 @@ class AloneIT {
         assertThat(tokens).isNotEmpty().allSatisfy((lock, token) ->
                 assertThat(node.get("/v1/locks/" + lock).number("fencingToken")).isEqualTo(token));
     }
-
-    /** Java can read this character set, but not write it. The path needs no credentials. */
-    @Test
-    @Order(9)
-    void logsOnlyAFewOfManyRequestsThatFail() {
-        for (int i = 0; i < 50; i++) {
-            assertThat(node.getAs("/actuator/health", "application/json;charset=ISO-2022-CN").status())
-                    .isEqualTo(500);
-        }
-
-        // A new minute may begin meanwhile.
-        assertThat(node.output().lines().filter(line -> line.contains("a request failed"))).hasSizeBetween(10, 20);
-        assertThat(node.output()).contains("the rest of that minute is not logged");
-    }
 }

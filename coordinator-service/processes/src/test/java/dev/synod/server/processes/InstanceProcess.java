@@ -231,10 +231,6 @@ final class InstanceProcess implements AutoCloseable {
         return send("GET", path, BodyPublishers.noBody());
     }
 
-    Reply getAs(String path, String accept) {
-        return send("GET", path, BodyPublishers.noBody(), "Accept", accept);
-    }
-
     /** A read of what it has learned, when that is at least {@code position}. */
     Reply getLocally(String path, long position) {
         return send("GET", path + "?consistency=local", BodyPublishers.noBody(), "Synod-After", "" + position);

@@ -4,6 +4,7 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.service.InvalidRequestException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -16,6 +17,7 @@ import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.http.converter.HttpMessageNotWritableException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.HttpMediaTypeNotAcceptableException;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
@@ -44,6 +46,9 @@ public final class ProblemExceptionHandler {
             case InvalidParameterException malformed ->
                 handle(invalid("query", "must be names and values in UTF-8, percent-encoded"), HttpHeaders.EMPTY);
             case ErrorResponse refused -> handle(problem(refused, request), refused.getHeaders());
+            case HttpMessageNotWritableException unwritable when asksForCharset(request) -> handle(
+                    Problem.of(ProblemType.NOT_ACCEPTABLE, "The answer is only available in UTF-8.", Map.of()),
+                    HttpHeaders.EMPTY);
             case IOException clientGone -> null; // there is no client to answer
             default -> handle(internal(thrown), HttpHeaders.EMPTY);
         };
@@ -80,6 +85,16 @@ public final class ProblemExceptionHandler {
             case HttpMediaTypeNotSupportedException type -> unsupported(type, request);
             default -> byStatus(refused.getStatusCode().value());
         };
+    }
+
+    /** Spring takes the charset from {@code Accept}, and only then finds that it cannot write health in it. */
+    private static boolean asksForCharset(WebRequest request) {
+        String[] accept = request.getHeaderValues(HttpHeaders.ACCEPT);
+        return accept != null
+                && !isMalformed(accept)
+                && MediaType.parseMediaTypes(List.of(accept)).stream()
+                        .map(MediaType::getCharset)
+                        .anyMatch(charset -> charset != null && !charset.equals(StandardCharsets.UTF_8));
     }
 
     private static boolean isMalformed(String @Nullable [] accept) {
