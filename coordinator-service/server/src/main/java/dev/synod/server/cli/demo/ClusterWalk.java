@@ -77,7 +77,7 @@ final class ClusterWalk {
     private void revive(DemoNode node) throws IOException, DemoFailedException {
         var start = System.nanoTime();
         node.restart();
-        node.awaitReady();
+        node.awaitReady(say);
         say.tell("Node " + node.id() + " starts again, and is ready after " + seconds(System.nanoTime() - start) + ".");
     }
 

@@ -104,9 +104,9 @@ public final class DemoCommand implements Callable<Integer> {
     /** Empty if all steps succeeded, or if the user stopped the demo. */
     private Optional<String> show(DemoCluster cluster, Path home, PrintWriter out) throws IOException {
         try (var shops = new SampleInstances(home)) {
-            awaitReady(cluster, out);
             var detail = verbose ? DemoOutput.Detail.REQUESTS : DemoOutput.Detail.STORY;
-            var say = new DemoOutput(out, Terminal.ofThisProcess(), detail);
+            var say = new DemoOutput(out, Terminal.ofThisProcess(), detail, System::nanoTime);
+            awaitReady(cluster, out, say);
             var median = new ClusterWalk(cluster, say, rounds).run();
             walkThroughTheSample(shops, cluster, say);
             out.println();
@@ -138,12 +138,13 @@ public final class DemoCommand implements Callable<Integer> {
         new SampleWalk(shops, say).run(jar.get(), cluster);
     }
 
-    private static void awaitReady(DemoCluster cluster, PrintWriter out) throws IOException, DemoFailedException {
+    private static void awaitReady(DemoCluster cluster, PrintWriter out, DemoOutput say)
+            throws IOException, DemoFailedException {
         var start = System.nanoTime();
         out.println("Three nodes start as three processes on this machine.");
         out.flush();
         for (var node : cluster.nodes()) {
-            node.awaitReady();
+            node.awaitReady(say);
         }
         out.println("They are ready after " + ClusterWalk.seconds(System.nanoTime() - start)
                 + ". Watch in a browser how the president dies and another node takes over:");

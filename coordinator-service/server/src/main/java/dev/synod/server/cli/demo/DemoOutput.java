@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,10 +19,15 @@ final class DemoOutput {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
+    /** The longest time in which nothing is printed while a process starts. */
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
     private final PrintWriter out;
     private final Terminal terminal;
     private final Detail detail;
+    private final LongSupplier nanos;
     private int steps;
+    private long printedAt;
 
     /** How much is printed. */
     enum Detail {
@@ -29,18 +35,19 @@ final class DemoOutput {
         REQUESTS
     }
 
-    DemoOutput(PrintWriter out, Terminal terminal, Detail detail) {
+    DemoOutput(PrintWriter out, Terminal terminal, Detail detail, LongSupplier nanos) {
         this.out = out;
         this.terminal = terminal;
         this.detail = detail;
+        this.nanos = nanos;
+        printedAt = nanos.getAsLong();
     }
 
     /** Starts a step. A failure message contains its number. */
     void step(String what) {
         steps++;
         out.println();
-        out.println(terminal.wrapped("    ", what).replaceFirst("^ {4}", "%-4s".formatted(steps + ".")));
-        out.flush();
+        print(terminal.wrapped("    ", what).replaceFirst("^ {4}", "%-4s".formatted(steps + ".")));
     }
 
     String lastStep() {
@@ -49,8 +56,14 @@ final class DemoOutput {
 
     /** Prints what came of the step. */
     void tell(String what) {
-        out.println("    → " + what);
-        out.flush();
+        print("    → " + what);
+    }
+
+    /** Says that the demo still waits for a process, if nothing was printed for a long time. */
+    void waitingFor(String process) {
+        if (nanos.getAsLong() - printedAt >= SILENCE.toNanos()) {
+            print("    Still waiting for " + process + " to start.");
+        }
     }
 
     /** Emphasizes the number that matters. */
@@ -103,8 +116,13 @@ final class DemoOutput {
 
     private void detail(String line) {
         if (detail == Detail.REQUESTS) {
-            out.println("    " + line);
-            out.flush();
+            print("    " + line);
         }
+    }
+
+    private void print(String line) {
+        out.println(line);
+        out.flush();
+        printedAt = nanos.getAsLong();
     }
 }

@@ -69,7 +69,7 @@ class DemoProcess {
     }
 
     /** Waits until its health says that it is ready. */
-    final void awaitReady() throws IOException, DemoFailedException {
+    final void awaitReady(DemoOutput say) throws IOException, DemoFailedException {
         var deadline = System.nanoTime() + START.toNanos();
         while (!isReady()) {
             if (!process.isAlive()) {
@@ -79,6 +79,7 @@ class DemoProcess {
             if (System.nanoTime() - deadline > 0) {
                 throw new DemoFailedException(name + " is not ready after " + START.toMinutes() + " minutes");
             }
+            say.waitingFor(name);
             ShortWait.of(Duration.ofMillis(50));
         }
     }

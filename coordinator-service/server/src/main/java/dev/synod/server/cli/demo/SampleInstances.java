@@ -43,7 +43,7 @@ final class SampleInstances implements AutoCloseable {
     }
 
     /** Starts the database and one instance per node. Returns when all are ready. */
-    void start(Path jar, DemoCluster cluster) throws IOException, DemoFailedException {
+    void start(Path jar, DemoCluster cluster, DemoOutput say) throws IOException, DemoFailedException {
         int port = freePort();
         var command = command(jar, List.of("database", String.valueOf(port)));
         processes.add(DemoProcess.launch(command, home.resolve("database.log")).toHandle());
@@ -51,11 +51,11 @@ final class SampleInstances implements AutoCloseable {
         for (var node : cluster.nodes()) {
             open(jar, node, port);
             if (shops.size() == 1) {
-                shops.getFirst().awaitReady(); // it creates the tables for all
+                shops.getFirst().awaitReady(say); // it creates the tables for all
             }
         }
         for (var shop : shops) {
-            shop.awaitReady();
+            shop.awaitReady(say);
         }
     }
 

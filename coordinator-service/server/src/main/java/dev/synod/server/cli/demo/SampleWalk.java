@@ -28,7 +28,7 @@ final class SampleWalk {
     void run(Path jar, DemoCluster cluster) throws IOException, DemoFailedException {
         var start = System.nanoTime();
         say.step("Three instances of a Spring Boot application start, with one database.");
-        shops.start(jar, cluster);
+        shops.start(jar, cluster, say);
         say.tell("All are ready after " + ClusterWalk.seconds(System.nanoTime() - start) + ": "
                 + shops.all().stream().map(SampleInstance::url).collect(Collectors.joining(" ")));
         var all = shops.all();
