@@ -45,7 +45,12 @@ final class Terminals implements AutoCloseable {
         var log = directory.resolve("terminal-" + open.size() + ".log");
         var mine = here(line);
         try {
-            var process = new ProcessBuilder("sh", "-c", "exec " + withPorts(mine))
+            var terminal = new ProcessBuilder("sh", "-c", "exec " + withPorts(mine));
+            if (line.startsWith("java ")) {
+                // As in all JVMs of the tests: the optimizing compiler would take the processors from the start.
+                terminal.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+            }
+            var process = terminal
                     .directory(ROOT.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(Redirect.appendTo(log.toFile()))
