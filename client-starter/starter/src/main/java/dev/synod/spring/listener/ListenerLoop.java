@@ -1,6 +1,5 @@
 package dev.synod.spring.listener;
 
-import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.event.Event;
 import dev.synod.client.CausalContextHolder;
@@ -31,6 +30,7 @@ final class ListenerLoop {
     private final ListenerDependencies dependencies;
     private final Leadership lead;
     private final CausalCursor.Reader reader;
+    private final TopicBounds bounds;
     private final ReaderPauses pauses;
     private final DeliveryRetries failures;
 
@@ -45,6 +45,7 @@ final class ListenerLoop {
         this.dependencies = dependencies;
         this.lead = lead;
         reader = new CausalCursor.Reader(listener.topic(), listener.name(), lead.fencingToken());
+        bounds = new TopicBounds(dependencies.events(), listener.topic());
         pauses = new ReaderPauses(dependencies.timers());
         failures = new DeliveryRetries(listener, dependencies.retries());
     }
@@ -108,10 +109,10 @@ final class ListenerLoop {
             }
             failures.none();
         } catch (SynodException.Refused refused) {
-            if (refused.type() != ProblemType.TRIMMED || listener.whenTrimmed() == WhenTrimmed.STOP) {
+            if (listener.whenTrimmed() == WhenTrimmed.STOP) {
                 throw refused;
             }
-            goOnAt(firstKept(refused), passed);
+            goOnAt(TopicBounds.firstKept(refused), passed);
         }
     }
 
@@ -159,7 +160,7 @@ final class ListenerLoop {
             requireInTopic(kept.getAsLong());
             return kept.getAsLong();
         }
-        long first = listener.from() == From.EARLIEST ? earliest() : latest();
+        long first = listener.from() == From.EARLIEST ? bounds.earliest() : bounds.latest(this::goesOn);
         if (goesOn()) { // else the search for the last event may have ended early
             dependencies.cursor().begin(reader, first);
         }
@@ -169,46 +170,13 @@ final class ListenerLoop {
     /** A cursor in a database outlives the topic if the cluster is installed again, or restored from a backup. */
     private void requireInTopic(long passed) {
         if (beyondTopic == null || beyondTopic.passed() != passed) {
-            // In this order, because only the archive may have the cursor's own event, and it may be down.
-            boolean isInTopic = passed == 0 || wasPublished(passed + 1) || wasPublished(passed);
-            beyondTopic = isInTopic ? null : new CursorBeyondTopicException(listener.topic(), passed, latest());
+            beyondTopic = bounds.hasReached(passed)
+                    ? null
+                    : new CursorBeyondTopicException(listener.topic(), passed, bounds.latest(this::goesOn));
         }
         if (beyondTopic != null) {
             throw beyondTopic;
         }
-    }
-
-    private boolean wasPublished(long sequence) {
-        try {
-            return !dependencies.events().after(listener.topic(), sequence - 1, Duration.ZERO).isEmpty();
-        } catch (SynodException.Refused refused) {
-            if (refused.type() != ProblemType.TRIMMED) {
-                throw refused;
-            }
-            return true;
-        }
-    }
-
-    private long earliest() {
-        try {
-            dependencies.events().after(listener.topic(), 0, Duration.ZERO);
-            return 0;
-        } catch (SynodException.Refused refused) {
-            if (refused.type() != ProblemType.TRIMMED) {
-                throw refused;
-            }
-            return firstKept(refused) - 1;
-        }
-    }
-
-    private long latest() {
-        long last = earliest();
-        var some = dependencies.events().after(listener.topic(), last, Duration.ZERO);
-        while (!some.isEmpty() && goesOn()) {
-            last = some.get(some.size() - 1).sequence();
-            some = dependencies.events().after(listener.topic(), last, Duration.ZERO);
-        }
-        return last;
     }
 
     private void goOnAt(long first, long passed) {
@@ -217,12 +185,5 @@ final class ListenerLoop {
         LOG.warn(
                 "listener {} has missed the events {} to {} of {}: they have been deleted",
                 listener.name(), passed + 1, first - 1, listener.topic());
-    }
-
-    private static long firstKept(SynodException.Refused trimmed) {
-        if (trimmed.problem().fields().get("firstSequence") instanceof Number first) {
-            return first.longValue();
-        }
-        throw trimmed;
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Does a listener with {@code from = LATEST} begin after the last event, also if its first reader stops early? */
+/** Does a listener find where to begin, also if its first reader stops early, or if the archive is down? */
 @Timeout(60)
 class ListenerLoopTest {
 
@@ -30,6 +30,9 @@ class ListenerLoopTest {
     private long leadEndsAt;
     private boolean isLeading;
 
+    /** Events up to this one are only in an archive that does not answer. */
+    private long archived;
+
     @Test
     void aReaderThatStopsWhileItLooksForTheLastEventLeavesNoEarlierCursor() throws NoSuchMethodException {
         readUntil(2);
@@ -37,6 +40,16 @@ class ListenerLoopTest {
 
         readUntil(LAST + 1);
         assertThat(cursor).hasValue(LAST);
+    }
+
+    @Test
+    void aCursorAtTheLastArchivedEventIsCheckedWithoutTheArchive() {
+        archived = 3;
+        var bounds = new TopicBounds(new Topic(), "orders");
+
+        assertThat(bounds.hasReached(archived)).isTrue();
+        assertThat(bounds.hasReached(LAST)).isTrue();
+        assertThat(bounds.hasReached(LAST + 1)).isFalse();
     }
 
     /** Leads until it has asked for this event, or waits for new ones. */
@@ -70,6 +83,7 @@ class ListenerLoopTest {
         @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             long next = sequence + 1;
+            assertThat(next).as("an event that needs no archive").isGreaterThan(archived);
             isLeading &= wait.isZero() && (next > LAST || next < leadEndsAt);
             return next > LAST ? List.of() : List.of(event(topic, next));
         }
