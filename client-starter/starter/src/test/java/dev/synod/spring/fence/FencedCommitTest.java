@@ -25,6 +25,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -61,6 +63,37 @@ class FencedCommitTest {
     void aMethodWithItsOwnTransactionLocksNothingWhileItWorks(Step step) {
         postgres.run(application -> {
             commit(application, () -> step.add(() -> ledger(application).alone(this::noteLock)));
+
+            assertThat(locked).containsExactly(false);
+        });
+    }
+
+    @Test
+    void theRowOfAnEventListenerIsLockedUntilTheCommit() {
+        postgres.run(application -> {
+            commit(application, () -> application.publishEvent(new Posted(this::noteLock)));
+            noteLock();
+
+            assertThat(locked).containsExactly(true, false);
+        });
+    }
+
+    @Test
+    void aStaleTokenOfAnEventListenerFailsTheCommit() {
+        postgres.run(application -> {
+            application.getBean(FenceGuard.class).raise(name, 8);
+
+            assertThatThrownBy(() -> transact(application, () -> application.publishEvent(new Posted(() -> {}))))
+                    .isInstanceOf(StaleFencingTokenException.class);
+        });
+    }
+
+    @Test
+    void aReadOnlyTransactionLocksNoRow() {
+        postgres.run(application -> {
+            application.getBean(TransactionTemplate.class).setReadOnly(true);
+
+            commit(application, () -> application.publishEvent(new Posted(this::noteLock)));
 
             assertThat(locked).containsExactly(false);
         });
@@ -113,6 +146,10 @@ class FencedCommitTest {
     /** Commits a transaction under the token 7, which the guard row already has. */
     private void commit(ApplicationContext application, Runnable work) {
         application.getBean(FenceGuard.class).raise(name, 7);
+        transact(application, work);
+    }
+
+    private void transact(ApplicationContext application, Runnable work) {
         under(7, () -> application.getBean(TransactionTemplate.class).executeWithoutResult(status -> work.run()));
     }
 
@@ -162,7 +199,15 @@ class FencedCommitTest {
         }
     }
 
+    record Posted(Runnable work) {}
+
     static class Ledger {
+
+        @Fenced
+        @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+        public void on(Posted posted) {
+            posted.work().run();
+        }
 
         @Fenced
         public void joining(Runnable work) {
