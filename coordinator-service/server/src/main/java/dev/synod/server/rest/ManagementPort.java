@@ -1,9 +1,9 @@
 package dev.synod.server.rest;
 
-import dev.synod.server.rest.http.Admission;
-import dev.synod.server.rest.http.AdmissionValve;
-import dev.synod.server.rest.http.HeapLimits;
-import dev.synod.server.rest.http.WatchedProtocol;
+import dev.synod.server.rest.connection.Admission;
+import dev.synod.server.rest.connection.AdmissionValve;
+import dev.synod.server.rest.connection.HeapLimits;
+import dev.synod.server.rest.connection.WatchedProtocol;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextType;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;

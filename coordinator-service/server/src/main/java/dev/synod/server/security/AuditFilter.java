@@ -1,6 +1,6 @@
 package dev.synod.server.security;
 
-import dev.synod.server.rest.http.DirectFilter;
+import dev.synod.server.rest.connection.DirectFilter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;

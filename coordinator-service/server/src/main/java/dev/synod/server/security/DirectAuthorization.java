@@ -1,6 +1,6 @@
 package dev.synod.server.security;
 
-import dev.synod.server.rest.http.DirectFilter;
+import dev.synod.server.rest.connection.DirectFilter;
 import dev.synod.service.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

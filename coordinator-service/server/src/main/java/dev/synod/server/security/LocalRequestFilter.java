@@ -2,7 +2,7 @@ package dev.synod.server.security;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.server.rest.http.DirectFilter;
+import dev.synod.server.rest.connection.DirectFilter;
 import dev.synod.server.rest.http.ProblemResponses;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.server.rest.http.EventLoop;
+import dev.synod.server.rest.connection.EventLoop;
 import dev.synod.server.transport.NettyEventLoop;
 import java.nio.channels.SelectableChannel;
 import java.time.Duration;

@@ -41,7 +41,7 @@ class ImportCyclesTest {
             }
         }
 
-        assertThat(imports).hasSizeBetween(40, 60);
+        assertThat(imports).hasSizeBetween(40, 65);
         assertThat(inCycles(imports)).isEmpty();
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.Answer;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
-import dev.synod.server.rest.http.TakenPlaces;
+import dev.synod.server.rest.connection.TakenPlaces;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

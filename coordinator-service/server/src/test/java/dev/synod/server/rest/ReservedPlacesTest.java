@@ -3,7 +3,7 @@ package dev.synod.server.rest;
 import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.rest.http.TakenPlaces;
+import dev.synod.server.rest.connection.TakenPlaces;
 import dev.synod.server.security.CallersFile;
 import java.io.IOException;
 import java.nio.file.Path;

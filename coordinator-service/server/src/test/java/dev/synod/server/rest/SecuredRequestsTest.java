@@ -4,7 +4,7 @@ import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static dev.synod.server.rest.CallersUnderTest.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.rest.http.TakenPlaces;
+import dev.synod.server.rest.connection.TakenPlaces;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.tls.Authority;
 import io.micrometer.core.instrument.MeterRegistry;

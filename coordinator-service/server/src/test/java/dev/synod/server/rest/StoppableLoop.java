@@ -1,6 +1,6 @@
 package dev.synod.server.rest;
 
-import dev.synod.server.rest.http.EventLoop;
+import dev.synod.server.rest.connection.EventLoop;
 import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.wiring.TransportEventLoop;
 import java.nio.channels.SelectableChannel;

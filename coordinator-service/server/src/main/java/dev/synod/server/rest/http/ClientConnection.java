@@ -45,7 +45,7 @@ public interface ClientConnection {
         return false;
     }
 
-    /** The connection of a request. Without {@link WatchedProtocol} it never reports that the client has gone. */
+    /** The connection of a request. Without {@code WatchedProtocol} it never reports that the client has gone. */
     static ClientConnection of(HttpServletRequest request) {
         return request.getAttribute(ATTRIBUTE) instanceof ClientConnection connection ? connection : () -> false;
     }

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * <p>There is no lock: if thousands of virtual threads waited for it, each would keep the memory of its request.
  */
-final class ClientPlaces {
+public final class ClientPlaces {
 
     private final AtomicLong numbers = new AtomicLong();
     /** The clients in the order in which they came. */
@@ -28,7 +28,7 @@ final class ClientPlaces {
     private final AtomicInteger leaving = new AtomicInteger();
 
     /** Takes a place, if fewer than {@code most} are taken or one becomes free. */
-    boolean enter(ClientConnection client, int most) {
+    public boolean enter(ClientConnection client, int most) {
         if (taken.incrementAndGet() > most && (leaving.get() > most / 4 || !makeRoom())) {
             taken.decrementAndGet();
             return false;
@@ -39,11 +39,11 @@ final class ClientPlaces {
         return true;
     }
 
-    int taken() {
+    public int taken() {
         return taken.get();
     }
 
-    void leave(ClientConnection client) {
+    public void leave(ClientConnection client) {
         Long number = places.remove(client);
         if (number != null) {
             (clients.remove(number) == null ? leaving : taken).decrementAndGet();
@@ -51,12 +51,12 @@ final class ClientPlaces {
     }
 
     /** Disconnects the first client that keeps this instance waiting; false if there is none. */
-    boolean makeRoom() {
+    public boolean makeRoom() {
         return disconnect(ClientConnection::isAwaited, 1) > 0;
     }
 
     /** Disconnects all clients that are late. */
-    void disconnectLate() {
+    public void disconnectLate() {
         disconnect(ClientConnection::isLate, Integer.MAX_VALUE);
     }
 

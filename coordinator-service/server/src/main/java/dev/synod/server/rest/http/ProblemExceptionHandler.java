@@ -55,7 +55,7 @@ public final class ProblemExceptionHandler {
     }
 
     /** Logs an internal error, and returns the problem for it. */
-    static Problem internal(Throwable thrown) {
+    public static Problem internal(Throwable thrown) {
         LOG.error("a request failed because of an internal error", thrown);
         return internal();
     }

@@ -44,7 +44,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         this.unread = unread;
     }
 
-    JsonMapper mapper() {
+    public JsonMapper mapper() {
         return mapper;
     }
 
@@ -75,7 +75,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
      * @param status HTTP status of a success
      * @throws IOException if the client has gone. Any other exception is logged as an internal error
      */
-    void write(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
+    public void write(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         try {
             answer(value, status, request, response);
