@@ -2,6 +2,7 @@ package dev.synod.spring.context;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
+import dev.synod.spring.boot.PhasedLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +11,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CompositeBatchInterceptor;
 import org.springframework.kafka.listener.CompositeRecordInterceptor;
@@ -23,16 +27,40 @@ import org.springframework.kafka.listener.RecordInterceptor;
  * Adds an interceptor to the application's Kafka producer and listener factories. The interceptors are not beans:
  * Spring Boot uses only a single interceptor bean, so the application's own would be ignored.
  *
+ * <p>An interceptor that the application sets on a listener container replaces that of the factory. So containers get
+ * ours too: beans when they are created, and those of {@code @KafkaListener} methods before they start. A container
+ * that is registered later has only what its factory and the application give it.
+ *
  * <p>{@code synod.client.context.hosts} does not apply here, since a record does not have its sender's address; the
  * brokers decide who may write to a topic. If the application shares topics with untrusted senders, set
  * {@code synod.client.context.enabled=false}.
  */
-final class KafkaFactoryCustomizer implements BeanPostProcessor {
+final class KafkaFactoryCustomizer extends PhasedLifecycle implements BeanPostProcessor {
 
     private final ObjectProvider<ContextHeader> header;
+    private final ObjectProvider<KafkaListenerEndpointRegistry> registries;
 
-    KafkaFactoryCustomizer(ObjectProvider<ContextHeader> header) {
+    KafkaFactoryCustomizer(
+            ObjectProvider<ContextHeader> header, ObjectProvider<KafkaListenerEndpointRegistry> registries) {
+        super(Integer.MIN_VALUE);
         this.header = header;
+        this.registries = registries;
+    }
+
+    @Override
+    protected void begin() {
+        for (var registry : registries) {
+            for (var container : registry.getListenerContainers()) {
+                if (container instanceof AbstractMessageListenerContainer<?, ?> intercepted) {
+                    hear(intercepted);
+                }
+            }
+        }
+    }
+
+    @Override
+    protected void end() {
+        // The interceptors hold nothing that must be closed.
     }
 
     @Override
@@ -41,6 +69,8 @@ final class KafkaFactoryCustomizer implements BeanPostProcessor {
             tell(producers);
         } else if (bean instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> listeners) {
             hear(listeners);
+        } else if (bean instanceof AbstractMessageListenerContainer<?, ?> container) {
+            hear(container);
         }
         return bean;
     }
@@ -55,15 +85,32 @@ final class KafkaFactoryCustomizer implements BeanPostProcessor {
         producers.updateConfigs(Map.of(key, all, ContextProducerInterceptor.HEADER, header.getObject()));
     }
 
-    /** Runs before the application's interceptors, so that they have the record's context. */
-    @SuppressWarnings("unchecked") // generic varargs, which only the composite interceptor reads
     private <K, V> void hear(AbstractKafkaListenerContainerFactory<?, K, V> listeners) {
+        listeners.setRecordInterceptor(beforeRecords(listeners.getRecordInterceptor()));
+        listeners.setBatchInterceptor(beforeBatches(listeners.getBatchInterceptor()));
+    }
+
+    /** A composite does not tell what it contains, so ours may be in it twice. The second sets the same context. */
+    private <K, V> void hear(AbstractMessageListenerContainer<K, V> container) {
+        container.setRecordInterceptor(beforeRecords(container.getRecordInterceptor()));
+        container.setBatchInterceptor(beforeBatches(container.getBatchInterceptor()));
+    }
+
+    /** Ours runs before the application's interceptors, so that they have the record's context. */
+    @SuppressWarnings("unchecked") // generic varargs, which only the composite interceptor reads
+    private <K, V> RecordInterceptor<K, V> beforeRecords(@Nullable RecordInterceptor<K, V> theirs) {
         var ours = new ContextListenerInterceptor<K, V>(header.getObject());
-        RecordInterceptor<K, V> ofRecords = listeners.getRecordInterceptor();
-        BatchInterceptor<K, V> ofBatches = listeners.getBatchInterceptor();
-        listeners.setRecordInterceptor(
-                ofRecords == null ? ours : new CompositeRecordInterceptor<>(ours, ofRecords));
-        listeners.setBatchInterceptor(ofBatches == null ? ours : new CompositeBatchInterceptor<>(ours, ofBatches));
+        return theirs == null || theirs instanceof ContextListenerInterceptor
+                ? ours
+                : new CompositeRecordInterceptor<>(ours, theirs);
+    }
+
+    @SuppressWarnings("unchecked") // as above
+    private <K, V> BatchInterceptor<K, V> beforeBatches(@Nullable BatchInterceptor<K, V> theirs) {
+        var ours = new ContextListenerInterceptor<K, V>(header.getObject());
+        return theirs == null || theirs instanceof ContextListenerInterceptor
+                ? ours
+                : new CompositeBatchInterceptor<>(ours, theirs);
     }
 
     /**

@@ -19,6 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** Configures how applications send each other their causal context. */
@@ -65,8 +66,9 @@ public final class SynodContextAutoConfiguration {
     static class OfKafka {
 
         @Bean
-        static KafkaFactoryCustomizer synodKafkaFactories(ObjectProvider<ContextHeader> header) {
-            return new KafkaFactoryCustomizer(header);
+        static KafkaFactoryCustomizer synodKafkaFactories(
+                ObjectProvider<ContextHeader> header, ObjectProvider<KafkaListenerEndpointRegistry> registries) {
+            return new KafkaFactoryCustomizer(header, registries);
         }
     }
 

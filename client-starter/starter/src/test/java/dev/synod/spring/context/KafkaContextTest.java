@@ -27,9 +27,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
+import org.springframework.kafka.config.ContainerCustomizer;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.listener.RecordInterceptor;
 import org.springframework.kafka.test.context.EmbeddedKafka;
 import org.springframework.util.backoff.FixedBackOff;
@@ -37,7 +41,7 @@ import org.springframework.util.backoff.FixedBackOff;
 /** Does a listener know what the sender of its record knew, and nothing else, over a real broker? */
 @EmbeddedKafka(
         partitions = 1,
-        topics = {"orders", "payouts"},
+        topics = {"orders", "payouts", "refunds", "invoices", "parcels"},
         brokerProperties = "group.initial.rebalance.delay.ms=0",
         bootstrapServersProperty = "spring.kafka.bootstrap-servers")
 @SpringBootTest(
@@ -67,6 +71,7 @@ class KafkaContextTest {
 
     @AfterEach
     void forget() {
+        shop.knew.clear();
         CausalContextHolder.replace(CausalContext.EMPTY);
     }
 
@@ -141,6 +146,30 @@ class KafkaContextTest {
         assertKnew("batch of 2", MINE.merge(THEIRS));
     }
 
+    @Test
+    void anInterceptorThatIsSetOnAContainerKeepsTheContext() throws Exception {
+        send(new ProducerRecord<>("refunds", "one"), MINE);
+
+        assertKnew("interceptor of the container", MINE);
+        assertKnew("refund", MINE);
+    }
+
+    @Test
+    void aBatchInterceptorThatIsSetOnAContainerKeepsTheContext() throws Exception {
+        send(new ProducerRecord<>("invoices", "one"), MINE);
+
+        assertKnew("batch interceptor of the container", MINE);
+        assertKnew("invoices", MINE);
+    }
+
+    @Test
+    void aContainerThatIsABeanKeepsTheContext() throws Exception {
+        send(new ProducerRecord<>("parcels", "one"), MINE);
+
+        assertKnew("interceptor of the bean", MINE);
+        assertKnew("parcel", MINE);
+    }
+
     /** An application with interceptors of its own. */
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({KafkaAutoConfiguration.class, SynodContextAutoConfiguration.class})
@@ -159,10 +188,38 @@ class KafkaContextTest {
 
         @Bean
         RecordInterceptor<Object, Object> interceptor() {
+            return telling("interceptor");
+        }
+
+        private RecordInterceptor<Object, Object> telling(String where) {
             return (heard, consumer) -> {
-                tell("interceptor");
+                tell(where);
                 return heard;
             };
+        }
+
+        @Bean
+        ContainerCustomizer<Object, Object, ConcurrentMessageListenerContainer<Object, Object>> containers() {
+            return container -> {
+                if ("refunds".equals(container.getListenerId())) {
+                    container.setRecordInterceptor(telling("interceptor of the container"));
+                } else if ("invoices".equals(container.getListenerId())) {
+                    container.setBatchInterceptor((batch, consumer) -> {
+                        tell("batch interceptor of the container");
+                        return batch;
+                    });
+                }
+            };
+        }
+
+        @Bean
+        ConcurrentMessageListenerContainer<Object, Object> parcels(
+                ConcurrentKafkaListenerContainerFactory<Object, Object> factory) {
+            var container = factory.createContainer("parcels");
+            container.getContainerProperties().setGroupId("parcels");
+            container.setupMessageListener((MessageListener<Object, Object>) heard -> tell("parcel"));
+            container.setRecordInterceptor(telling("interceptor of the bean"));
+            return container;
         }
 
         @Bean
@@ -183,6 +240,16 @@ class KafkaContextTest {
         @KafkaListener(id = "payouts", topics = "payouts", batch = "true", autoStartup = "false")
         void payouts(List<String> heard) {
             tell("batch of " + heard.size());
+        }
+
+        @KafkaListener(id = "refunds", topics = "refunds")
+        void refund(String heard) {
+            tell("refund");
+        }
+
+        @KafkaListener(id = "invoices", topics = "invoices", batch = "true")
+        void invoices(List<String> heard) {
+            tell("invoices");
         }
     }
 
