@@ -106,6 +106,21 @@ class JobsTest {
         assertThat(work.calls()).containsExactly("seed");
     }
 
+    /** The cluster refuses such a text. The run would stay open, and no process could begin the next one. */
+    @Test
+    void aRunEndsIfItsFailureHasHalfACharacter(SynodControl synod) {
+        var smile = Character.toString(0x1F600);
+        // Of the long ones, one is cut in the middle of a character.
+        for (var message : List.of(smile.repeat(600), "x" + smile.repeat(600), "bad name " + smile.charAt(0))) {
+            synod.advance(Duration.ofMillis(1));
+            work.calls().add(message);
+
+            assertThatThrownBy(() -> jobs.runNow("broken")).hasMessage(message);
+
+            assertThat(lastRunOf("broken")).containsEntry("state", "failed");
+        }
+    }
+
     @SuppressWarnings("unchecked")
     private Map<String, Object> lastRunOf(String job) {
         return events.after("synod.runs", 0, Duration.ZERO).stream()
@@ -160,6 +175,12 @@ class JobsTest {
         @Scheduled(cron = "0 * * * * *", zone = "UTC")
         public void overlapping() {
             called("overlapping");
+        }
+
+        @OncePerCluster("broken")
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        public void broken() {
+            throw new IllegalStateException(calls.get(calls.size() - 1));
         }
     }
 }

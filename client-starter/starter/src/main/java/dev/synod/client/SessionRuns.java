@@ -6,6 +6,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -192,8 +193,10 @@ public final class SessionRuns implements Runs {
             finish("skipped", Optional.of(cut(detail)));
         }
 
+        /** Replaces half a surrogate pair by a question mark. Synod would refuse it, and the run would never end. */
         private static String cut(String detail) {
-            return detail.substring(0, Math.min(LONGEST_DETAIL, detail.length()));
+            var cut = detail.substring(0, Math.min(LONGEST_DETAIL, detail.length()));
+            return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         }
 
         private void finish(String outcome, Optional<String> detail) {
