@@ -16,6 +16,9 @@ sealed interface Schedule {
     /** The firing to which a call at this time belongs. */
     Instant at(Instant now);
 
+    /** Called if {@link #at} may have missed calls of the scheduler. The next call then counts as the first. */
+    default void restart() {}
+
     /** The time between this firing and the next. */
     Duration period(Instant firing);
 
@@ -126,6 +129,12 @@ sealed interface Schedule {
             var firing = last == null ? newest(now) : after(last, now);
             last = firing;
             return firing;
+        }
+
+        @Override
+        public synchronized void restart() {
+            last = null;
+            behindSince = null;
         }
 
         /** The next firing. If the call comes more than a quarter of the rate too early, the same firing again. */

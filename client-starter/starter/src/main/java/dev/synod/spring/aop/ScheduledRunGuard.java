@@ -1,6 +1,7 @@
 package dev.synod.spring.aop;
 
 import dev.synod.api.ProblemType;
+import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Runs;
@@ -50,6 +51,9 @@ final class ScheduledRunGuard implements LeaseSource {
 
     /** The ordered runs that are at work. */
     private final Queue<OrderedRun> begun = new ConcurrentLinkedQueue<>();
+
+    /** The fencing token of the lead under which the scheduler's last call came; empty if it had none. */
+    private final AtomicReference<Optional<Long>> lastLead = new AtomicReference<>(Optional.empty());
 
     private volatile @Nullable Object bean;
 
@@ -171,6 +175,7 @@ final class ScheduledRunGuard implements LeaseSource {
         if (asked.isPresent()) {
             return ordered(asked.get());
         }
+        restartUnderNewLead();
         var now = context.clock().instant();
         var firing = job.firings().at(now);
         var isOver = firing.equals(newest.get());
@@ -179,6 +184,14 @@ final class ScheduledRunGuard implements LeaseSource {
             tellNothingDone(firing);
         }
         return claimed;
+    }
+
+    /** Between two leads, {@code @LeaderOnly} has skipped calls. They must not be made up for: others had the lead. */
+    private void restartUnderNewLead() {
+        var lead = CurrentLease.current().filter(Leadership.class::isInstance).map(Lease::fencingToken);
+        if (!lead.equals(lastLead.getAndSet(lead))) {
+            job.firings().restart();
+        }
     }
 
     private Optional<ClaimedRun> ordered(OrderedRun run) {

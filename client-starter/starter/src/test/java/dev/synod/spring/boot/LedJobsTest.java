@@ -1,0 +1,84 @@
+package dev.synod.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.CurrentLease;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** A job with a fixed rate counts its calls, but does not see those that {@code @LeaderOnly} skips. */
+@Timeout(60)
+class LedJobsTest {
+
+    private static final Duration RATE = Duration.ofSeconds(10);
+
+    private final FakeCluster cluster = new FakeCluster();
+    private Instant now = Instant.parse("2026-03-10T12:00:00Z");
+    private final InstantSource clock = () -> now;
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner()
+            .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
+            .withBean(FakeCluster.class, () -> cluster)
+            .withBean(SynodAutoConfiguration.CLOCK, Clock.class, () -> clock.withZone(ZoneOffset.UTC))
+            .withBean(Led.class)
+            .withPropertyValues(SynodAutoConfigurationTest.NOBODY);
+
+    @Test
+    void aProcessThatLeadsAgainRunsTheCurrentFiring() {
+        application.run(context -> {
+            var job = context.getBean(Led.class);
+            assertThat(job.run()).isEmpty();
+            cluster.candidacyIn("reports").grant();
+            assertThat(job.run()).contains(now);
+
+            cluster.candidacyIn("reports").lose();
+            for (int ofOther = 0; ofOther < 3; ofOther++) {
+                now = now.plus(RATE);
+                assertThat(cluster.claim(new ClaimOptions("led", now, 3, false))).isPresent();
+                assertThat(job.run()).isEmpty();
+            }
+            cluster.candidacyIn("reports").grant();
+
+            now = now.plus(RATE);
+            assertThat(job.run()).contains(now);
+        });
+    }
+
+    @Test
+    void aLeaderMakesUpForALateCall() {
+        application.run(context -> {
+            var job = context.getBean(Led.class);
+            assertThat(job.run()).isEmpty();
+            cluster.candidacyIn("reports").grant();
+            assertThat(job.run()).contains(now);
+
+            now = now.plus(RATE.multipliedBy(2));
+
+            assertThat(job.run()).contains(now.minus(RATE));
+            assertThat(job.run()).contains(now);
+        });
+    }
+
+    static class Led {
+
+        @LeaderOnly("reports")
+        @OncePerCluster("led")
+        @Scheduled(fixedRate = 10_000)
+        public Optional<Instant> run() {
+            return Optional.of(CurrentLease.run().firing());
+        }
+    }
+}
