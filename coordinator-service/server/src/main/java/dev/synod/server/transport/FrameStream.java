@@ -11,6 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
@@ -72,6 +73,16 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
 
     /** Ends the stream, which is still open. */
     abstract void end(Wire.Farewell farewell);
+
+    /** Ends the stream, since its bytes are not frames that this end can read. */
+    void unreadable(String reason) {
+        end(farewell(reason));
+    }
+
+    /** Ends the stream, since nothing arrives. */
+    void silent() {
+        end(farewell("no sign of life for " + TransportContext.SILENCE.toSeconds() + " s"));
+    }
 
     static Wire.Farewell farewell(String reason) {
         return Wire.Farewell.newBuilder().setReason(reason).build();
@@ -150,7 +161,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     void checkLife() {
         silentIntervals++;
         if (silentIntervals > SILENT_INTERVALS) {
-            end(farewell("no sign of life for " + TransportContext.SILENCE.toSeconds() + " s"));
+            silent();
         } else if (arriving != null && arriving.age() > INTERVALS_FOR_A_FRAME) {
             end(farewell("a frame takes too long"));
         } else if (!hasSpoken && isReady()) {
@@ -179,7 +190,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
 
     private void beginFrame(long size) {
         if (size > (isAccepted ? TransportContext.LARGEST_PARCEL : FrameBudget.SMALL)) {
-            end(farewell("a frame of " + size + " bytes is too large"));
+            unreadable("a frame of " + size + " bytes is too large");
         } else if (size > 0 || !isAccepted) {
             arriving = budget().begin((int) size);
         }
@@ -208,7 +219,9 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
 
     @Override
     public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (!isOver) {
+        if (!isOver && cause.getCause() instanceof NotSslRecordException) {
+            unreadable("it sent bytes that are not TLS");
+        } else if (!isOver) {
             end(farewell(String.valueOf(cause.getMessage())));
         }
         disconnect();

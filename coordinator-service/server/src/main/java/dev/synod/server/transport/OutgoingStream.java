@@ -44,9 +44,16 @@ final class OutgoingStream extends FrameStream {
     /** How the reason begins if the host has no address. */
     static final String UNRESOLVED = "Unable to resolve host ";
 
+    /** The reason if another program answers the greeting, for example a server of HTTP. */
+    static final String NOT_A_NODE = "answers, but not as a node of Synod";
+
+    /** The reason if the greeting gets no answer, for example from the API of a node. */
+    static final String NO_ANSWER = "accepts connections, but does not answer";
+
     private final TransportContext transport;
     private final PeerAddress address;
     private final Events events;
+    private boolean isConnected;
     private boolean left;
     private long welcomedNanos;
 
@@ -94,6 +101,7 @@ final class OutgoingStream extends FrameStream {
 
     private void connected(NodeId peer, Channel channel) {
         if (isOpen()) {
+            isConnected = true;
             attach(channel, transport.settings().security().outgoing(address));
             var _ = channel.write(Unpooled.copyInt(PREFACE));
             write(transport.handshake().to(peer));
@@ -134,6 +142,10 @@ final class OutgoingStream extends FrameStream {
             return;
         }
         if (!isAccepted()) {
+            if (welcome.isEmpty()) {
+                end(farewell(NOT_A_NODE));
+                return;
+            }
             accept();
             welcomedNanos = System.nanoTime();
             events.welcomed(this);
@@ -142,6 +154,20 @@ final class OutgoingStream extends FrameStream {
             events.renewed();
         }
         events.heard(welcome.map(Wire.Welcome::getMessagesList));
+    }
+
+    @Override
+    void unreadable(String reason) {
+        end(farewell(isAccepted() ? reason : NOT_A_NODE));
+    }
+
+    @Override
+    void silent() {
+        if (isConnected && !isAccepted()) {
+            end(farewell(NO_ANSWER));
+        } else {
+            super.silent();
+        }
     }
 
     @Override

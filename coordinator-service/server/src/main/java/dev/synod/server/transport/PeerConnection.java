@@ -26,6 +26,9 @@ final class PeerConnection implements OutgoingStream.Events {
      */
     private static final Duration STEADY = Duration.ofSeconds(1);
 
+    /** After this many attempts, about eight seconds, an address that has never answered is logged. */
+    private static final int UNANSWERED = 2;
+
     /** After this many attempts, about four seconds, a host name that does not resolve is logged. */
     private static final int UNRESOLVED = 12;
 
@@ -43,6 +46,9 @@ final class PeerConnection implements OutgoingStream.Events {
     /** The certificates have changed since the successor was opened. */
     private boolean outdated;
     private int unresolved;
+    private int unanswered;
+    /** A node has answered at this address. If it is silent later, the address is not the reason. */
+    private boolean wasReached;
     private boolean closed;
     private volatile Optional<String> lastRefusal = Optional.empty();
 
@@ -108,6 +114,7 @@ final class PeerConnection implements OutgoingStream.Events {
     @Override
     public void welcomed(OutgoingStream welcome) {
         unresolved = 0;
+        wasReached = true;
         lastRefusal = Optional.empty();
         if (successor.equals(Optional.of(welcome))) {
             stream.ifPresent(OutgoingStream::leave);
@@ -187,11 +194,23 @@ final class PeerConnection implements OutgoingStream.Events {
             transport.inbox().connectionLost(peer);
         } else {
             LOG.debug("node={} peer={} not reached at={}: {}", transport.settings().self(), peer, address, reason);
-            unresolved = reason.startsWith(OutgoingStream.UNRESOLVED) ? unresolved + 1 : 0;
-            if (unresolved == UNRESOLVED && transport.once().first(peer, address, "unresolved")) {
-                LOG.warn("node={} peer={} at={} has a host name that does not resolve; this node keeps trying: {}",
-                        transport.settings().self(), peer, address, reason);
-            }
+            warnOfWrongAddress(reason);
+        }
+    }
+
+    /** Without a warning, a peer with a wrong address would only seem to be down. */
+    private void warnOfWrongAddress(String reason) {
+        unresolved = reason.startsWith(OutgoingStream.UNRESOLVED) ? unresolved + 1 : 0;
+        if (unresolved == UNRESOLVED && transport.once().first(peer, address, "unresolved")) {
+            LOG.warn("node={} peer={} at={} has a host name that does not resolve; this node keeps trying: {}",
+                    transport.settings().self(), peer, address, reason);
+        }
+        unanswered = !wasReached && reason.equals(OutgoingStream.NO_ANSWER) ? unanswered + 1 : 0;
+        boolean seemsWrong = unanswered == UNANSWERED || reason.equals(OutgoingStream.NOT_A_NODE);
+        if (seemsWrong && transport.once().first(peer, address, "wrong address")) {
+            LOG.warn("node={} peer={} at={} {}. Check that synod.cluster.members names that node's synod.peer.port"
+                    + " (7172 by default), not the port of its API", transport.settings().self(), peer, address,
+                    reason);
         }
     }
 
