@@ -26,6 +26,7 @@ final class Handshake {
         /** The caller wants a node that this one may have replaced. That is nobody's mistake. */
         REPLACED_RECEIVER,
         MY_OWN_ID,
+        ID_OF_A_MEMBER,
         NO_NODE,
         OTHER_FOUNDING,
         OLD_RELEASE,
@@ -42,6 +43,7 @@ final class Handshake {
     private final TransportSettings settings;
     private volatile long founding;
     private volatile Disks disks = new Disks(Map.of(), Map.of());
+    private volatile Set<NodeId> members = Set.of();
     private volatile int level;
 
     Handshake(TransportSettings settings) {
@@ -63,6 +65,11 @@ final class Handshake {
         var numbers = new TreeMap<Integer, Long>();
         disks.forEach((node, disk) -> numbers.put(node.number(), disk.number()));
         return numbers;
+    }
+
+    /** Sets the present members. No observer may have one of their ids. */
+    void setMembers(Set<NodeId> present) {
+        members = Set.copyOf(present);
     }
 
     /** Sets the feature level in force. Nodes that do not support it are refused. */
@@ -148,6 +155,14 @@ final class Handshake {
                 : "Give each cluster its own synod.cluster.id, or start one of the nodes with an empty data directory";
         return refused(Reason.OTHER_FOUNDING, "node " + greeting.getFrom() + " belongs to another cluster of the same"
                 + " name, which was founded apart from that of node " + settings.self() + ". " + remedy);
+    }
+
+    /** Refuses an observer with a member's id. It would get no answers, and its stream would end the member's. */
+    Optional<Refusal> takenId(Wire.Greeting greeting) {
+        return greeting.getRole() == Wire.Role.OBSERVER && members.contains(new NodeId(greeting.getFrom()))
+                ? refused(Reason.ID_OF_A_MEMBER, "node " + greeting.getFrom() + " is an observer, but has the id of a"
+                        + " member. Leave out synod.node.id on the observer")
+                : Optional.empty();
     }
 
     /** Without a voter in common, nothing shows that an observer's state is of this cluster. */

@@ -110,6 +110,7 @@ final class PeerServer {
         return transport.handshake()
                 .refusal(greeting)
                 .or(() -> stranger(greeting, stream))
+                .or(() -> transport.handshake().takenId(greeting))
                 .or(() -> open >= most ? Optional.of(crowded()) : Optional.empty());
     }
 

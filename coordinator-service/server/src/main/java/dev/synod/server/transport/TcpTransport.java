@@ -191,6 +191,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
+        transport.handshake().setMembers(members.keySet());
         transport.guard().ifPresent(guard -> {
             Map<NodeId, String> hosts = new TreeMap<>();
             members.forEach((node, text) -> address(node, text).ifPresent(address -> hosts.put(node, address.host())));
