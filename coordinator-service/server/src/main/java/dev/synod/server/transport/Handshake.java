@@ -206,7 +206,12 @@ final class Handshake {
 
     /** Shortens a peer's text and replaces control characters, so that it can be logged. */
     static String printable(String text) {
-        String shortened = text.length() <= 200 ? text : text.substring(0, 200) + "…";
+        return printable(text, 200);
+    }
+
+    /** As {@link #printable(String)}, with at most {@code length} characters of the text. */
+    static String printable(String text, int length) {
+        String shortened = text.length() <= length ? text : text.substring(0, length) + "…";
         return shortened.replaceAll("\\p{Cntrl}", "?");
     }
 

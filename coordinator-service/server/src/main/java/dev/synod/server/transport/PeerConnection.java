@@ -32,6 +32,9 @@ final class PeerConnection implements OutgoingStream.Events {
     /** After this many attempts, about four seconds, a host name that does not resolve is logged. */
     private static final int UNRESOLVED = 12;
 
+    /** A refusal may name several hosts, and its remedy comes last. */
+    private static final int LONGEST_REASON = 1_000;
+
     /** Java's message if the other end refused the TLS handshake. */
     private static final String ALERT = "Received fatal alert: ";
 
@@ -176,7 +179,7 @@ final class PeerConnection implements OutgoingStream.Events {
     }
 
     private void tell(Wire.Farewell farewell, boolean wasWelcome) {
-        String reason = Handshake.printable(farewell.getReason());
+        String reason = Handshake.printable(farewell.getReason(), LONGEST_REASON);
         var refusal = refusal(farewell, reason);
         lastRefusal = refusal.map(why -> "refuses this node: " + why)
                 .or(() -> refusedCertificate(farewell.getReason()).map(why -> "this node refuses it: it" + why));

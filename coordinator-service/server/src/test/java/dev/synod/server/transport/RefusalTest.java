@@ -137,6 +137,17 @@ final class RefusalTest {
     }
 
     @Test
+    void aLongRefusalKeepsItsRemedy() {
+        var one = network.start(network.settings(ONE, "payments-production-europe-west-synod-blue"), heard);
+        network.start(network.settings(TWO, "payments-production-europe-west-synod-green"), heard);
+
+        network.await("the refusal", () -> !log.lines(Level.WARN, "node=1 peer=2 at=").isEmpty());
+
+        assertThat(log.lines(Level.WARN, "node=1 peer=2 at=").getFirst()).endsWith("from synod.cluster.members");
+        assertThat(one.refusals().get(TWO)).endsWith("from synod.cluster.members");
+    }
+
+    @Test
     void aPeerThatIsNotThereIsWaitedForInSilence() {
         network.join(ONE, heard);
 
