@@ -17,8 +17,11 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsDetection.class);
 
-    /** The first byte of TLS. {@link FrameStream#PREFACE} begins with a letter. */
+    /** The first byte of TLS. */
     private static final byte HANDSHAKE = 0x16;
+
+    /** The first byte of a node that does not use TLS. */
+    private static final byte PLAINTEXT = FrameStream.PREFACE >>> 24;
 
     private final TransportContext transport;
     private final IncomingStream stream;
@@ -31,10 +34,13 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes && bytes.isReadable()) {
-            boolean speaksTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
+            byte first = bytes.getByte(bytes.readerIndex());
+            boolean speaksTls = first == HANDSHAKE;
             var tls = speaksTls ? transport.settings().security().incoming() : Optional.<SSLEngine>empty();
             if (tls.isPresent()) {
                 context.pipeline().addAfter(context.name(), "tls", new SslHandler(tls.get()));
+            } else if (!speaksTls && first != PLAINTEXT) {
+                stream.disconnect(); // a health checker or a browser, for which no setting of Synod would help
             } else if (transport.guard().isPresent()) {
                 tell("does not use TLS, but this node requires it. Set synod.peer.ssl-bundle there, too");
                 stream.end(FrameStream.refusal("it accepts only TLS. Set synod.peer.ssl-bundle on this node, too"));

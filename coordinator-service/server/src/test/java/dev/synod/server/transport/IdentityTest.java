@@ -15,6 +15,8 @@ import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.tls.Authority;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -218,6 +220,18 @@ final class IdentityTest {
         awaitWarning("node=2 refused a peer at=127.0.0.1: it uses TLS, but this node does not. Set"
                 + " synod.peer.ssl-bundle on this node, too");
         assertThat(nodes.heard(1).letters()).isEmpty();
+    }
+
+    @Test
+    void aHealthCheckerIsDisconnectedWithoutAdviceAboutTls() throws Exception {
+        nodes.member(1, holder(host(1)));
+        try (var checker = new Socket(nodes.at(1).host(), nodes.at(1).port())) {
+            checker.setSoTimeout(10_000);
+            checker.getOutputStream().write("GET /health HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+
+            assertThat(checker.getInputStream().readAllBytes()).isEmpty();
+        }
+        assertThat(log.lines(Level.WARN, "")).isEmpty();
     }
 
     private Security holder(String... hosts) {
