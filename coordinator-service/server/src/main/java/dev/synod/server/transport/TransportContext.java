@@ -8,16 +8,17 @@ import dev.synod.server.transport.tls.PeerAuthentication;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +59,7 @@ record TransportContext(
     static final int LARGEST_PARCEL = 16 << 20;
 
     TransportContext(TransportSettings settings, EventLoop loop, InboxReference inbox) {
-        this(settings, loop, inbox, new LongAdder(), new LogOnce());
+        this(settings, loop, inbox, new LongAdder(), new LogOnce(System::nanoTime));
     }
 
     private TransportContext(
@@ -125,10 +126,24 @@ record TransportContext(
         /** Maximum number of entries, so that unknown callers cannot fill the memory either. */
         private static final int MOST = 1_000;
 
-        private final Set<Collection<Object>> said = ConcurrentHashMap.newKeySet();
+        /** If it is full, it begins again at most this often. Otherwise it would hide all later problems. */
+        private static final Duration PERIOD = Duration.ofHours(1);
 
-        /** True for the first call with these arguments. */
-        boolean first(Object... things) {
+        private final Set<Collection<Object>> said = new HashSet<>();
+        private final LongSupplier nanos;
+        private long began;
+
+        LogOnce(LongSupplier nanos) {
+            this.nanos = nanos;
+            began = nanos.getAsLong();
+        }
+
+        /** True for the first call with these arguments. Any thread may call this. */
+        synchronized boolean first(Object... things) {
+            if (said.size() >= MOST && nanos.getAsLong() - began >= PERIOD.toNanos()) {
+                said.clear();
+                began = nanos.getAsLong();
+            }
             return said.size() < MOST && said.add(List.of(things));
         }
     }
