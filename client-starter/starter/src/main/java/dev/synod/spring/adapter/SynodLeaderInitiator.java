@@ -2,9 +2,12 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
+import dev.synod.spring.aop.SynodAdvisors;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
@@ -21,8 +24,12 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when
  * they have started. Until then they work without the lead, and only the fencing token of {@link #leadership} protects
  * the data.
+ *
+ * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
+ * before it hands the lead over. A yield or a call of {@link #stop()} does not.
  */
-public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationListener<ApplicationReadyEvent> {
+public final class SynodLeaderInitiator
+        implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {
 
     private final Elections elections;
     private final String role;
@@ -31,6 +38,7 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
     private final AtomicBoolean running = new AtomicBoolean();
     private final AtomicInteger yielding = new AtomicInteger();
     private volatile boolean isReady;
+    private volatile Optional<BeanFactory> beans = Optional.empty();
 
     /** Read without a lock, so that {@code isLeader} does not wait for a running listener. */
     private volatile Optional<Elections.Candidacy> candidacy = Optional.empty();
@@ -41,6 +49,11 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
         this.elections = elections;
         this.role = role;
         this.events = events;
+    }
+
+    @Override
+    public void setBeanFactory(BeanFactory factory) {
+        beans = Optional.of(factory);
     }
 
     private final class Standing implements Context {
@@ -155,16 +168,35 @@ public final class SynodLeaderInitiator implements SmartLifecycle, ApplicationLi
         }
     }
 
+    /** Called by the context. Leader-only methods of this election withdraw next, when their calls have ended. */
+    @Override
+    public void stop(Runnable stopped) {
+        if (!hasLeaderOnlyMethods()) {
+            stop();
+        } else if (running.compareAndSet(true, false)) {
+            revoked();
+        }
+        stopped.run();
+    }
+
+    private boolean hasLeaderOnlyMethods() {
+        return beans.stream()
+                .flatMap(factory -> factory.getBeanProvider(SynodAdvisors.class).stream())
+                .flatMap(advisors -> advisors.elections().all().stream())
+                .anyMatch(election -> election.name().equals(role) && election.stands());
+    }
+
     @Override
     public boolean isRunning() {
         return running.get();
     }
 
     /**
-     * The same phase as for {@code @LeaderOnly}: before the web server and the schedulers wait for their work.
+     * Stops just before {@code @LeaderOnly} hands its leads over, and so before the web server and the schedulers wait
+     * for their work.
      */
     @Override
     public int getPhase() {
-        return DEFAULT_PHASE - 512;
+        return DEFAULT_PHASE - 511;
     }
 }
