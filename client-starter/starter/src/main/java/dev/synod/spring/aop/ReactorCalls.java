@@ -88,6 +88,10 @@ final class ReactorCalls {
         private final Deque<LockUse> locks;
 
         private final InnerCommits commits;
+
+        /** The lease of the annotation further outside, which subscribes in its own thread. */
+        private final Optional<Lease> outerLease = CurrentLease.current();
+
         private volatile SkippedCall inner = SkippedCall.UNKNOWN;
         private @Nullable Lease lease;
         private boolean isOver;
@@ -127,8 +131,9 @@ final class ReactorCalls {
         }
 
         private Optional<Lease> enter() {
+            // This may be another thread, and a job has to know under which lead it is called.
             Optional<? extends Lease> entered =
-                    LockUse.with(locks, () -> guard.source().enter(invocation.getArguments()));
+                    outerLease.isPresent() ? CurrentLease.with(outerLease.get(), this::ask) : ask();
             if (entered.isEmpty()) {
                 return Optional.empty();
             }
@@ -142,6 +147,10 @@ final class ReactorCalls {
             // The subscriber has cancelled meanwhile.
             guard.leave(granted, WorkResult.DONE, transaction.end());
             return Optional.empty();
+        }
+
+        private Optional<? extends Lease> ask() {
+            return LockUse.with(locks, () -> guard.source().enter(invocation.getArguments()));
         }
 
         private Flux<Object> work(Lease granted) {

@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Mono;
 
 /** A job with a fixed rate counts its calls, but does not see those that {@code @LeaderOnly} skips. */
 @Timeout(60)
@@ -57,6 +58,28 @@ class LedJobsTest {
         });
     }
 
+    /** A publisher claims its run in another thread. Spring calls the method once, and subscribes for each firing. */
+    @Test
+    void aProcessThatLeadsAgainRunsTheCurrentFiringOfAPublisher() {
+        application.run(context -> {
+            var job = context.getBean(Led.class).publish();
+            assertThat(job.blockOptional()).isEmpty();
+            cluster.candidacyIn("reports").grant();
+            assertThat(job.blockOptional()).contains(now);
+
+            cluster.candidacyIn("reports").lose();
+            for (int ofOther = 0; ofOther < 3; ofOther++) {
+                now = now.plus(RATE);
+                assertThat(cluster.claim(new ClaimOptions("published", now, 3, false))).isPresent();
+                assertThat(job.blockOptional()).isEmpty();
+            }
+            cluster.candidacyIn("reports").grant();
+
+            now = now.plus(RATE);
+            assertThat(job.blockOptional()).contains(now);
+        });
+    }
+
     @Test
     void aLeaderMakesUpForALateCall() {
         application.run(context -> {
@@ -79,6 +102,13 @@ class LedJobsTest {
         @Scheduled(fixedRate = 10_000)
         public Optional<Instant> run() {
             return Optional.of(CurrentLease.run().firing());
+        }
+
+        @LeaderOnly("reports")
+        @OncePerCluster("published")
+        @Scheduled(fixedRate = 10_000)
+        public Mono<Instant> publish() {
+            return Mono.just(CurrentLease.run().firing());
         }
     }
 }
