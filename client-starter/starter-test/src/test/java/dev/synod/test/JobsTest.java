@@ -121,6 +121,14 @@ class JobsTest {
         }
     }
 
+    /** Kotlin's internal functions have such names, and other languages have other letters. */
+    @Test
+    void aJobRunsIfItsMethodHasCharactersThatNamesMustNotHave(SynodControl synod) {
+        synod.advance(MINUTE);
+
+        assertThat(work.calls()).contains("internal");
+    }
+
     @SuppressWarnings("unchecked")
     private Map<String, Object> lastRunOf(String job) {
         return events.after("synod.runs", 0, Duration.ZERO).stream()
@@ -181,6 +189,12 @@ class JobsTest {
         @Scheduled(cron = Scheduled.CRON_DISABLED)
         public void broken() {
             throw new IllegalStateException(calls.get(calls.size() - 1));
+        }
+
+        @OncePerCluster
+        @Scheduled(cron = "0 * * * * *", zone = "UTC")
+        public void send$shop() {
+            called("internal");
         }
     }
 }

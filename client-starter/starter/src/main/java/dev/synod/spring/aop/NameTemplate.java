@@ -74,6 +74,11 @@ public final class NameTemplate {
         return new NameTemplate(method, Form.NAME, parts, texts);
     }
 
+    /** Whether the text has only the characters and the length that a name may have. */
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
     static NameTemplate ofResult(String template, Method method, AnnotationTexts texts) {
         return new NameTemplate(method, Form.KEY, parse(template, method), texts);
     }

@@ -168,6 +168,10 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
                 type.getName() + "#0",
                 ClassUtils.getShortNameAsProperty(type),
                 StringUtils.uncapitalizeAsProperty(ClassUtils.getShortName(type)));
-        return ofClass.contains(bean) ? name : KeyNames.of(name + "." + bean);
+        if (!ofClass.contains(bean)) {
+            return KeyNames.of(name + "." + bean);
+        }
+        // KeyNames would rename a job whose valid name ends with an underscore.
+        return NameTemplate.isName(name) ? name : KeyNames.of(name);
     }
 }
