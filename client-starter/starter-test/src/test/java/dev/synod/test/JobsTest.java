@@ -129,6 +129,16 @@ class JobsTest {
         assertThat(work.calls()).contains("internal");
     }
 
+    /** An exception may build its message from a lazy entity, whose session is closed by then. */
+    @Test
+    void aRunEndsIfItsFailureCannotTellItsMessage() {
+        assertThatThrownBy(() -> jobs.runNow("mute")).isInstanceOf(MuteException.class);
+
+        assertThat(lastRunOf("mute"))
+                .containsEntry("state", "failed")
+                .containsEntry("detail", MuteException.class.getName());
+    }
+
     @SuppressWarnings("unchecked")
     private Map<String, Object> lastRunOf(String job) {
         return events.after("synod.runs", 0, Duration.ZERO).stream()
@@ -195,6 +205,22 @@ class JobsTest {
         @Scheduled(cron = "0 * * * * *", zone = "UTC")
         public void send$shop() {
             called("internal");
+        }
+
+        @OncePerCluster("mute")
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        public void mute() {
+            throw new MuteException();
+        }
+    }
+
+    static final class MuteException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("no session");
         }
     }
 }

@@ -258,9 +258,18 @@ final class ScheduledRunGuard implements LeaseSource {
     /** Reports the failure to Synod. If that fails too, the caller still gets the method's exception. */
     private static void failed(ClaimedRun run, Throwable failure) {
         try {
-            run.failed(failure.toString());
+            run.failed(detail(failure));
         } catch (RuntimeException untold) {
             failure.addSuppressed(untold);
+        }
+    }
+
+    /** The run must end even if the application's exception fails to build its message. */
+    private static String detail(Throwable failure) {
+        try {
+            return String.valueOf(failure.toString());
+        } catch (RuntimeException unreadable) {
+            return failure.getClass().getName();
         }
     }
 
