@@ -32,7 +32,7 @@ public @interface OncePerCluster {
      */
     String value() default "";
 
-    /** How many times a firing is started in all if the processes that run it die, at least 1. Default: 3. */
+    /** How many times a firing is started in all if the processes that run it die, 1 to 1,000. Default: 3. */
     int maxAttempts() default 3;
 
     /**

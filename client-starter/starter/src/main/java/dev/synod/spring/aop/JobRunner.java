@@ -10,7 +10,8 @@ public final class JobRunner implements Jobs {
     /** The only firing of what runs once. */
     private static final Instant ONCE = Instant.ofEpochMilli(0);
 
-    private static final int MOST_ATTEMPTS = 1_000;
+    /** The most that the cluster allows. */
+    static final int MOST_ATTEMPTS = 1_000;
 
     private final SynodAdvisors advice;
 

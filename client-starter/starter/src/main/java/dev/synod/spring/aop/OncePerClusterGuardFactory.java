@@ -121,9 +121,11 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
                     "Return nothing, an object, or a CompletableFuture, Mono or Flux that completes when the run is"
                             + " over.");
         }
-        if (annotation.maxAttempts() < 1) {
+        if (annotation.maxAttempts() < 1 || annotation.maxAttempts() > JobRunner.MOST_ATTEMPTS) {
             throw new MisusedAnnotationException(
-                    method, "has maxAttempts = " + annotation.maxAttempts(), "Set it to 1 or more.");
+                    method,
+                    "has maxAttempts = " + annotation.maxAttempts(),
+                    "Set it to a number from 1 to " + JobRunner.MOST_ATTEMPTS + ".");
         }
         var bean = names.getOrDefault(key.target(), "");
         var name = annotation.value().isEmpty()

@@ -79,6 +79,7 @@ class MisuseTest {
                 of(OwnStage.class, OwnStage::new, "has whenLost = CANCEL, but returns Stage, which is no Future"),
                 of(Unscheduled.class, Unscheduled::new, "with no @Scheduled"),
                 of(Delayed.class, Delayed::new, "fixedDelay"),
+                of(Tireless.class, Tireless::new, "has maxAttempts = 2147483647"),
                 of(FencedByNothing.class, FencedByNothing::new, "is @Fenced, but nothing checks its token"),
                 of(TellsNothingLater.class, TellsNothingLater::new, "returns nothing, so there is nothing to publish"),
                 of(TellsNothing.class, TellsNothing::new, "returns nothing, so there is nothing to publish"),
@@ -291,6 +292,12 @@ class MisuseTest {
     static class Delayed {
         @OncePerCluster
         @Scheduled(fixedDelay = 1_000)
+        public void run() {}
+    }
+
+    static class Tireless {
+        @OncePerCluster(maxAttempts = Integer.MAX_VALUE)
+        @Scheduled(fixedRate = 1_000)
         public void run() {}
     }
 
