@@ -28,6 +28,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface Fenced {
 
-    /** Name of the guard row, as in {@link DistributedLock#name}. Default: the name of the lock, election or job. */
+    /**
+     * Name of the guard row, as in {@link DistributedLock#name}. Default: the name of the lock, election or job. A row
+     * must serve only one of them. If a lock, an election or a job have the same name, give each its own row here:
+     * otherwise the newest token rejects the valid holders of the others.
+     */
     String value() default "";
 }

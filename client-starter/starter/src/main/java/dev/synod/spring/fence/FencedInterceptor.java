@@ -49,6 +49,15 @@ public sealed interface FencedInterceptor extends FencingAdvice {
                 + " @OncePerCluster on the method or on its caller, or call it in CurrentLease.with(lease, ...)"));
     }
 
+    /** If the first check rejects a valid lease, each call under it fails. So the exception names the remedies. */
+    private static void explained(Lease lease, Runnable firstCheck) {
+        try {
+            firstCheck.run();
+        } catch (StaleFencingTokenException stale) {
+            throw lease.isValid() ? stale.ofValidHolder() : stale;
+        }
+    }
+
     /** The interceptor outside the transaction. */
     record Outside(FenceGuards guards, FencedNames names) implements FencedInterceptor {
 
@@ -57,7 +66,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var lease = lease(call);
             lease.requireValid();
             if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-                guard(guards, call).raise(names.of(call, lease), lease.fencingToken());
+                explained(lease, () -> guard(guards, call).raise(names.of(call, lease), lease.fencingToken()));
             }
             return call.proceed();
         }
@@ -75,7 +84,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
-            guard(guards, call).guard(names.of(call, lease), lease.fencingToken());
+            explained(lease, () -> guard(guards, call).guard(names.of(call, lease), lease.fencingToken()));
             return call.proceed();
         }
     }

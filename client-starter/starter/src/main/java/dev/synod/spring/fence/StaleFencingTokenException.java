@@ -13,11 +13,29 @@ public final class StaleFencingTokenException extends NonTransientDataAccessExce
     private final long current;
 
     StaleFencingTokenException(String name, long fencingToken, OptionalLong current) {
+        this(name, fencingToken, current, "");
+    }
+
+    private StaleFencingTokenException(String name, long fencingToken, OptionalLong current, String remedy) {
         super("the fencing token " + fencingToken + " of " + name + " is stale: "
-                + (current.isPresent() ? "the current one is " + current.getAsLong() : "there is a larger one"));
+                + (current.isPresent() ? "the current one is " + current.getAsLong() : "there is a larger one")
+                + remedy);
         this.name = name;
         this.fencingToken = fencingToken;
         this.current = current.orElse(0);
+    }
+
+    /** The same rejection for a holder whose lease is still valid: the larger token may not be a successor's. */
+    StaleFencingTokenException ofValidHolder() {
+        var explained = new StaleFencingTokenException(
+                name,
+                fencingToken,
+                currentFencingToken(),
+                ". As far as this process knows, it still has its lock, lead or run. If several locks, elections or"
+                        + " jobs use this guard row, give each its own name with @Fenced(\"...\"). If the cluster was"
+                        + " set up again from scratch, delete the row from synod_fence");
+        explained.initCause(getCause());
+        return explained;
     }
 
     /** The name of the guard row. */

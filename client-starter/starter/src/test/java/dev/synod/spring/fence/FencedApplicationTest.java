@@ -13,6 +13,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@link Fenced} methods in applications with plain JDBC and with Hibernate. */
 class FencedApplicationTest {
@@ -126,6 +128,28 @@ class FencedApplicationTest {
                 assertThat(amount(application)).isEqualTo(7);
             });
         }
+    }
+
+    /** The lock "ledger" has stored a newer token. The leader of "ledger" keeps its own while it leads. */
+    @Test
+    void aValidHolderThatIsRejectedIsToldTheRemedy() {
+        plain.run(application -> {
+            var ledger = application.getBean(Ledger.class);
+            var transaction = application.getBean(TransactionTemplate.class);
+            ledger.open();
+            takenOver(application);
+            Runnable call = () -> ledger.fenced(7, amount -> {});
+
+            var alone = caught(application, call);
+            var joined = caught(application, () -> transaction.executeWithoutResult(status -> call.run()));
+
+            assertThat(List.of(alone, joined)).allSatisfy(rejected -> assertThat(rejected)
+                    .hasMessageStartingWith("the fencing token 7 of ledger is stale: the current one is 8")
+                    .hasMessageContaining("give each its own name with @Fenced(")
+                    .isInstanceOfSatisfying(
+                            StaleFencingTokenException.class,
+                            stale -> assertThat(stale.currentFencingToken()).hasValue(8)));
+        });
     }
 
     @Test
