@@ -176,7 +176,9 @@ class SynodClientConfiguration {
         static String of(String name, long processId) {
             var end = processId == 1 ? "" : "-" + processId;
             // Replaces characters that the name of a process must not contain.
-            var allowed = name.replaceAll("[^A-Za-z0-9._:-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
+            var allowed = name.replaceAll("[^A-Za-z0-9._:-]", "-")
+                    .replaceAll("^[^A-Za-z0-9]+", "")
+                    .replaceAll("^synod\\.", "synod-"); // reserved for the cluster
             return allowed.substring(0, Math.min(LONGEST - end.length(), allowed.length())) + end;
         }
 

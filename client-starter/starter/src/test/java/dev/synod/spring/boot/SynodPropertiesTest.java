@@ -93,4 +93,10 @@ class SynodPropertiesTest {
         assertThat(HostProcessName.of("\u00e4-shop of " + "x".repeat(300), 18)).startsWith("shop-of-").endsWith("x-18")
                 .hasSize(200);
     }
+
+    /** The cluster would refuse each session. */
+    @Test
+    void theDefaultNameOfAProcessIsNeverReservedForTheCluster() {
+        assertThat(HostProcessName.of("synod.demo-host", 17)).isEqualTo("synod-demo-host-17");
+    }
 }
