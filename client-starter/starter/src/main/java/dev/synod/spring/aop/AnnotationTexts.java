@@ -108,6 +108,20 @@ public final class AnnotationTexts {
         return NameTemplate.ofResult(resolved(text, method, this::placeholders), method, this);
     }
 
+    /**
+     * Checks the name of an election, job or lock, or of a topic to publish to.
+     *
+     * @throws MisusedAnnotationException if the cluster would refuse each request with this name
+     */
+    static void requireNotReserved(String name, Method method) {
+        if (name.startsWith("synod.")) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has the name '" + name + "', but names that begin with 'synod.' are reserved for the cluster",
+                    "Write a name with another beginning in the annotation.");
+        }
+    }
+
     private String placeholders(String text) {
         var resolved = beans.resolveEmbeddedValue(text);
         return resolved == null ? "" : resolved;

@@ -48,9 +48,11 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
                     "is @CausalEvent with a type of " + type.length() + " characters",
                     "Use at most " + LONGEST_TYPE + " characters.");
         }
+        var topic = texts.name(annotation.topic(), method);
+        AnnotationTexts.requireNotReserved(topic.toString(), method);
         var publishing = new ResultPublisher(
                 events,
-                texts.name(annotation.topic(), method),
+                topic,
                 type.isEmpty() ? method.getName() : type,
                 annotation.key().isEmpty()
                         ? Optional.empty()

@@ -23,8 +23,10 @@ final class DistributedLockGuardFactory implements MethodGuardFactory {
         if (annotation == null) {
             throw new IllegalArgumentException("not @DistributedLock: " + method);
         }
+        var name = context.texts().name(annotation.name(), method);
+        AnnotationTexts.requireNotReserved(name.toString(), method);
         var source = new LockSource(
-                context.texts().name(annotation.name(), method),
+                name,
                 options(annotation, method),
                 context.texts().duration("waitAtMost", annotation.waitAtMost(), method),
                 context);

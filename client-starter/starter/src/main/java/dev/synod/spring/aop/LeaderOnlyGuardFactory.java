@@ -23,6 +23,7 @@ final class LeaderOnlyGuardFactory implements MethodGuardFactory {
             throw new IllegalArgumentException("not @LeaderOnly: " + method);
         }
         var name = texts.constantName(annotation.value(), method);
+        AnnotationTexts.requireNotReserved(name, method);
         return new InvocationRules(
                         annotation.otherwise(), annotation.fallback(), annotation.whenLost(), Leadership.class)
                 .guard(method, target, registry.of(name));

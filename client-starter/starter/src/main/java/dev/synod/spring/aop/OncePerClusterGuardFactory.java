@@ -131,6 +131,7 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
         var name = annotation.value().isEmpty()
                 ? defaultName(bean, method, ClassUtils.getUserClass(target))
                 : texts.constantName(annotation.value(), method);
+        AnnotationTexts.requireNotReserved(name, method);
         var run = new ScheduledRunGuard(
                 new ScheduledRunGuard.Job(
                         name,

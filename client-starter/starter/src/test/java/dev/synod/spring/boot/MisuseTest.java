@@ -66,6 +66,10 @@ class MisuseTest {
                 of(Primitive.class, Primitive::new, "returns int"),
                 of(Unknown.class, Unknown::new, "uses #acount in '#{#acount}'"),
                 of(NoName.class, NoName::new, "has the invalid name 'not a name'"),
+                of(ReservedElection.class, ReservedElection::new, "has the name 'synod.reports'"),
+                of(ReservedJob.class, ReservedJob::new, "has the name 'synod.nightly'"),
+                of(ReservedLock.class, ReservedLock::new, "has the name 'synod.#{#p0}'"),
+                of(ReservedTopic.class, ReservedTopic::new, "has the name 'synod.orders'"),
                 of(NoSpel.class, NoSpel::new, "is not valid SpEL"),
                 of(PerCall.class, PerCall::new, "uses a parameter, but the name is needed before any call"),
                 of(NoFallback.class, NoFallback::new, "has otherwise = FALL_BACK, but no fallback"),
@@ -287,6 +291,29 @@ class MisuseTest {
     static class Unscheduled {
         @OncePerCluster
         public void run() {}
+    }
+
+    static class ReservedElection {
+        @LeaderOnly("synod.reports")
+        public void run() {}
+    }
+
+    static class ReservedJob {
+        @OncePerCluster("synod.nightly")
+        @Scheduled(fixedRate = 1_000)
+        public void run() {}
+    }
+
+    static class ReservedLock {
+        @DistributedLock("synod.#{#p0}")
+        public void run(String account) {}
+    }
+
+    static class ReservedTopic {
+        @CausalEvent(topic = "synod.orders")
+        public String run() {
+            return "order";
+        }
     }
 
     static class Delayed {
