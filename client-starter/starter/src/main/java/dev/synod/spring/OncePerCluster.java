@@ -38,7 +38,7 @@ public @interface OncePerCluster {
     /**
      * Whether a run may begin while another run of the job is still at work, here or in another process. Default: no;
      * the firing is left out then, as in a single process. If a process dies, no run begins until its session has
-     * ended.
+     * ended. Under {@link Fenced}, a newer run keeps older ones with the same guard row from committing.
      */
     boolean overlap() default false;
 }
