@@ -318,6 +318,21 @@ class MalformedRequestsTest {
         }
     }
 
+    /** The check runs ahead of the parser, which may still be in an earlier field. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20_000, 200_000})
+    void aForbiddenSequenceIsNamedByItsPlaceAndNotByAnotherField(int length) {
+        var before = "{\"session\":\"p@1\",\"type\":\"t\",\"data\":\"" + "x".repeat(length) + "\",\"key\":\"";
+        byte[] body = (before + "\u00c0\u00af\"}").getBytes(ISO_8859_1);
+
+        var answer = http.send(http.to("/v1/topics/t/events")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofByteArray(body)));
+
+        assertThat(answer.isInvalid("body").text("detail"))
+                .isEqualTo("body must be UTF-8, which forbids its byte number " + (before.length() + 1) + ".");
+    }
+
     @Test
     void aBodyThatIsNotThere() {
         http.put(HOLD, "").isInvalid("body");

@@ -37,7 +37,9 @@ public final class BodyErrors {
         if (found.isEmpty()) {
             return new FieldError(WHOLE, "is required: a JSON object");
         }
-        return new FieldError(path(found.get()), message(found.get()));
+        return found.get() instanceof Utf8Check.ForbiddenByteException forbidden
+                ? new FieldError(WHOLE, forbidden.getOriginalMessage())
+                : new FieldError(path(found.get()), message(found.get()));
     }
 
     private static String message(JacksonException fault) {

@@ -16,6 +16,15 @@ final class Utf8Check {
     private int previous;
     private boolean isOtherEncoding;
 
+    /** The check runs ahead of the parser. So the field that Jackson adds to this exception may be an earlier one. */
+    static final class ForbiddenByteException extends StreamReadException {
+
+        /** @param number 1 for the first byte of the text */
+        ForbiddenByteException(int number) {
+            super((JsonParser) null, "must be UTF-8, which forbids its byte number " + number);
+        }
+    }
+
     /** Checks the bytes while they are read. */
     static InputStream of(InputStream text) {
         var check = new Utf8Check();
@@ -35,14 +44,14 @@ final class Utf8Check {
         };
     }
 
-    /** @throws StreamReadException if these bytes, after the earlier ones, have a forbidden sequence */
+    /** @throws ForbiddenByteException if these bytes, after the earlier ones, have a forbidden sequence */
     void next(byte[] bytes, int from, int length) {
         for (int at = from; at < from + length && !isOtherEncoding; at++) {
             int current = Byte.toUnsignedInt(bytes[at]);
             if (count < 2 && beginsOtherEncoding(current)) {
                 isOtherEncoding = true;
             } else if (current >= 0x80 && isForbidden(current)) {
-                throw new StreamReadException((JsonParser) null, "the body has bytes that UTF-8 forbids");
+                throw new ForbiddenByteException(count + 1);
             }
             previous = current;
             count++;
