@@ -211,9 +211,11 @@ final class PeerConnection implements OutgoingStream.Events {
         unanswered = !wasReached && reason.equals(OutgoingStream.NO_ANSWER) ? unanswered + 1 : 0;
         boolean seemsWrong = unanswered == UNANSWERED || reason.equals(OutgoingStream.NOT_A_NODE);
         if (seemsWrong && transport.once().first(peer, address, "wrong address")) {
-            LOG.warn("node={} peer={} at={} {}. Check that synod.cluster.members names that node's synod.peer.port"
+            // The operating system also accepts connections for a process that is paused.
+            String check = reason.equals(OutgoingStream.NO_ANSWER) ? "If that node is not paused, check" : "Check";
+            LOG.warn("node={} peer={} at={} {}. {} that synod.cluster.members names that node's synod.peer.port"
                     + " (7172 by default), not the port of its API", transport.settings().self(), peer, address,
-                    reason);
+                    reason, check);
         }
     }
 

@@ -67,7 +67,7 @@ final class WrongAddressTest {
         assertOneWarningWithTheRemedy();
     }
 
-    /** The API of a node waits for the end of a request's head. A greeting has none. */
+    /** The API of a node waits for the end of a request's head. A greeting has none. A paused node is silent, too. */
     @Test
     void aPortThatNeverAnswersIsLoggedWithTheSettingToCorrect() {
         start(Security.PLAINTEXT);
@@ -76,7 +76,7 @@ final class WrongAddressTest {
 
         assertThat(log.lines(Level.WARN, "")).singleElement().asString()
                 .startsWith("node=1 peer=2 at=" + address + " accepts connections, but does not answer")
-                .contains("synod.cluster.members", "synod.peer.port");
+                .contains("paused", "synod.cluster.members", "synod.peer.port");
     }
 
     private void start(Security security) {
