@@ -82,5 +82,6 @@ logging:
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
     org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext: error
     org.springframework.web.servlet.PageNotFound: error # the client gets a problem response
+    org.springframework.boot.webmvc.autoconfigure.WelcomePageHandlerMapping: error # it warns of each malformed Accept
     org.apache.tomcat.util.net.SSLUtilBase: error # it warns about optional client certificates
     org.apache.tomcat.util.net.TLSClientHelloExtractor: error # any client can make it warn, with a large hello

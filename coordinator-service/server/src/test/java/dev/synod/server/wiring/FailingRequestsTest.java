@@ -47,6 +47,7 @@ class FailingRequestsTest {
                         "--server.port=" + apiPort,
                         "--management.server.port=" + healthPort,
                         "--management.server.address=127.0.0.1",
+                        "--logging.level.org.springframework=warn", // as in production; logback-test.xml has off
                         "--spring.main.sources=" + Defect.class.getName(),
                         "--synod.node.data-dir=" + directory.resolve("data"))
                 .redirectErrorStream(true)
@@ -74,6 +75,15 @@ class FailingRequestsTest {
     void aContentTypeWithAWildcardCountsAsNone() throws Exception {
         assertThat(status(healthPort, "/actuator/health", "Content-Type", "*/*")).isEqualTo(200);
         assertThat(status(healthPort, "/nothing", "Content-Type", "*/*")).isEqualTo(404);
+    }
+
+    /** Spring looks for a welcome page on each unknown path, and would warn each time. */
+    @Test
+    void aMalformedAcceptOnAnUnknownPathIsNotLogged() throws Exception {
+        assertThat(status(apiPort, "/nothing", "Accept", "x")).isEqualTo(404);
+        assertThat(status(healthPort, "/nothing", "Accept", "x")).isEqualTo(404);
+
+        assertThat(Files.readAllLines(output)).noneMatch(line -> line.contains("Accept"));
     }
 
     @Test
