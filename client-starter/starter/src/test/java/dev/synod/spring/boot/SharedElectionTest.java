@@ -39,8 +39,8 @@ class SharedElectionTest {
             var sent = context.getBean(Sender.class).send(work);
 
             var closed = CompletableFuture.runAsync(context::close);
-            while (elections.all().get(0).stands()) {
-                Thread.yield();
+            while (elections.all().get(0).stands() && !closed.isDone()) {
+                Thread.onSpinWait();
             }
             cluster.story.add("sent");
             work.complete("report");
