@@ -7,7 +7,6 @@ import dev.synod.server.transport.tls.Certificates;
 import dev.synod.server.transport.tls.PeerAuthentication;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +128,7 @@ record TransportContext(
         /** If it is full, it begins again at most this often. Otherwise it would hide all later problems. */
         private static final Duration PERIOD = Duration.ofHours(1);
 
-        private final Set<Collection<Object>> said = new HashSet<>();
+        private final Set<List<Object>> said = new HashSet<>();
         private final LongSupplier nanos;
         private long began;
 
