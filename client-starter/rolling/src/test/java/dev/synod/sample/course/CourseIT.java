@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does each command of the course in the sample's README do what stands there? */
-@Timeout(300)
+@Timeout(600)
 @Tag("long")
 class CourseIT {
 

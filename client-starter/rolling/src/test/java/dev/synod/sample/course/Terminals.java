@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -28,7 +29,10 @@ import java.util.regex.Pattern;
 final class Terminals implements AutoCloseable {
 
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
-    private static final Duration START = Duration.ofSeconds(90);
+
+    /** A start that prints nothing for this long hangs. Its whole time depends on the tests that run beside it. */
+    private static final Duration SILENCE = Duration.ofSeconds(60);
+
     private static final Pattern PORT = Pattern.compile("\\b(7171|8081|8082|9092)\\b");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -70,15 +74,20 @@ final class Terminals implements AutoCloseable {
         return line.contains("--server.port=") ? line + " --synod.client.endpoints=http://localhost:7171" : line;
     }
 
-    private void awaitServing(String line, Process process, Path log) {
+    private void awaitServing(String line, Process process, Path log) throws IOException {
         var port = PORT.matcher(line);
         assertThat(port.find()).as("a port in " + line).isTrue();
         int number = Integer.parseInt(port(port.group()));
         boolean isDatabase = line.contains(" database ");
-        long end = System.nanoTime() + START.toNanos();
+        long printed = -1;
+        long end = 0;
         while (!(isDatabase ? listens(number) : isReady(number))) {
             assertThat(process.isAlive()).as("ended: see " + log).isTrue();
-            assertThat(System.nanoTime()).as("ready in " + START + ": see " + log).isLessThan(end);
+            if (Files.size(log) > printed) {
+                printed = Files.size(log);
+                end = System.nanoTime() + SILENCE.toNanos();
+            }
+            assertThat(System.nanoTime()).as("silent for " + SILENCE + ": see " + log).isLessThan(end);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
     }
