@@ -64,7 +64,7 @@ public final class NameTemplate {
 
     /** Parses a template whose placeholders have been resolved. */
     static NameTemplate of(String template, Method method, AnnotationTexts texts) {
-        if (!template.contains("#{") && !NAME.matcher(template).matches()) {
+        if (!template.contains("#{") && !isName(template)) {
             throw template.isEmpty()
                     ? new MisusedAnnotationException(method, "has an annotation without a name", "Write the name.")
                     : invalid(template, method);
@@ -88,7 +88,7 @@ public final class NameTemplate {
         for (int part = 0; part < parts.size(); part++) {
             var text = parts.get(part).getExpressionString();
             if (parts.get(part) instanceof LiteralExpression
-                    && (!PART.matcher(text).matches() || (part == 0 && !NAME.matcher(text).matches()))) {
+                    && (!PART.matcher(text).matches() || (part == 0 && !isName(text)))) {
                 throw invalid(template, method);
             }
             if (part == 0 && parts.size() > 1 && parts.get(0) instanceof LiteralExpression

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -39,23 +40,7 @@ class LedJobsTest {
 
     @Test
     void aProcessThatLeadsAgainRunsTheCurrentFiring() {
-        application.run(context -> {
-            var job = context.getBean(Led.class);
-            assertThat(job.run()).isEmpty();
-            cluster.candidacyIn("reports").grant();
-            assertThat(job.run()).contains(now);
-
-            cluster.candidacyIn("reports").lose();
-            for (int ofOther = 0; ofOther < 3; ofOther++) {
-                now = now.plus(RATE);
-                assertThat(cluster.claim(new ClaimOptions("led", now, 3, false))).isPresent();
-                assertThat(job.run()).isEmpty();
-            }
-            cluster.candidacyIn("reports").grant();
-
-            now = now.plus(RATE);
-            assertThat(job.run()).contains(now);
-        });
+        application.run(context -> assertRunsCurrentFiringAfterOtherLeader("led", context.getBean(Led.class)::run));
     }
 
     /** A publisher claims its run in another thread. Spring calls the method once, and subscribes for each firing. */
@@ -63,21 +48,26 @@ class LedJobsTest {
     void aProcessThatLeadsAgainRunsTheCurrentFiringOfAPublisher() {
         application.run(context -> {
             var job = context.getBean(Led.class).publish();
-            assertThat(job.blockOptional()).isEmpty();
-            cluster.candidacyIn("reports").grant();
-            assertThat(job.blockOptional()).contains(now);
-
-            cluster.candidacyIn("reports").lose();
-            for (int ofOther = 0; ofOther < 3; ofOther++) {
-                now = now.plus(RATE);
-                assertThat(cluster.claim(new ClaimOptions("published", now, 3, false))).isPresent();
-                assertThat(job.blockOptional()).isEmpty();
-            }
-            cluster.candidacyIn("reports").grant();
-
-            now = now.plus(RATE);
-            assertThat(job.blockOptional()).contains(now);
+            assertRunsCurrentFiringAfterOtherLeader("published", job::blockOptional);
         });
+    }
+
+    /** @param call returns the firing that it has run */
+    private void assertRunsCurrentFiringAfterOtherLeader(String job, Supplier<Optional<Instant>> call) {
+        assertThat(call.get()).isEmpty();
+        cluster.candidacyIn("reports").grant();
+        assertThat(call.get()).contains(now);
+
+        cluster.candidacyIn("reports").lose();
+        for (int ofOther = 0; ofOther < 3; ofOther++) {
+            now = now.plus(RATE);
+            assertThat(cluster.claim(new ClaimOptions(job, now, 3, false))).isPresent();
+            assertThat(call.get()).isEmpty();
+        }
+        cluster.candidacyIn("reports").grant();
+
+        now = now.plus(RATE);
+        assertThat(call.get()).contains(now);
     }
 
     @Test
