@@ -1,6 +1,8 @@
 package dev.synod.server.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
@@ -10,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the first byte of each incoming connection, and begins TLS if both ends use it. If only one does, it says so.
+ * Checks the first bytes of each incoming connection, and begins TLS if both ends use it. If only one does, it says so.
  * Otherwise both ends would only see a closed connection.
  */
 final class TlsDetection extends ChannelInboundHandlerAdapter {
@@ -19,9 +21,6 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
 
     /** The first byte of TLS. */
     private static final byte HANDSHAKE = 0x16;
-
-    /** The first byte of a node that does not use TLS. */
-    private static final byte PLAINTEXT = FrameStream.PREFACE >>> 24;
 
     private final TransportContext transport;
     private final IncomingStream stream;
@@ -34,12 +33,11 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes && bytes.isReadable()) {
-            byte first = bytes.getByte(bytes.readerIndex());
-            boolean speaksTls = first == HANDSHAKE;
+            boolean speaksTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
             var tls = speaksTls ? transport.settings().security().incoming() : Optional.<SSLEngine>empty();
             if (tls.isPresent()) {
                 context.pipeline().addAfter(context.name(), "tls", new SslHandler(tls.get()));
-            } else if (!speaksTls && first != PLAINTEXT) {
+            } else if (!speaksTls && !mayBeNode(bytes)) {
                 stream.disconnect(); // a health checker or a browser, for which no setting of Synod would help
             } else if (transport.guard().isPresent()) {
                 tell("does not use TLS, but this node requires it. Set synod.peer.ssl-bundle there, too");
@@ -50,6 +48,12 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
             context.pipeline().remove(this);
         }
         context.fireChannelRead(message);
+    }
+
+    /** Whether these are the first bytes of a node that does not use TLS. SSH begins with the same letter. */
+    private static boolean mayBeNode(ByteBuf bytes) {
+        int arrived = Math.min(bytes.readableBytes(), Integer.BYTES);
+        return ByteBufUtil.equals(bytes, bytes.readerIndex(), Unpooled.copyInt(FrameStream.PREFACE), 0, arrived);
     }
 
     private void tell(String sentence) {

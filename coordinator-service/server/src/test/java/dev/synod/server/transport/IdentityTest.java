@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom a node believes that it is who it says, and what both logs say of the others. */
 @ResourceLock(CapturedLog.OF_TRANSPORT)
@@ -222,12 +224,13 @@ final class IdentityTest {
         assertThat(nodes.heard(1).letters()).isEmpty();
     }
 
-    @Test
-    void aHealthCheckerIsDisconnectedWithoutAdviceAboutTls() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /health HTTP/1.1\r\n\r\n", "SSH-2.0-OpenSSH_9.2\r\n"})
+    void anotherProgramIsDisconnectedWithoutAdviceAboutTls(String firstWords) throws Exception {
         nodes.member(1, holder(host(1)));
         try (var checker = new Socket(nodes.at(1).host(), nodes.at(1).port())) {
             checker.setSoTimeout(10_000);
-            checker.getOutputStream().write("GET /health HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            checker.getOutputStream().write(firstWords.getBytes(StandardCharsets.UTF_8));
 
             assertThat(checker.getInputStream().readAllBytes()).isEmpty();
         }
