@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.simulation.world.Marks;
 import dev.synod.simulation.world.Plan;
+import dev.synod.testreport.Jvm;
 import dev.synod.testreport.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -64,13 +65,7 @@ class SimulationTest {
     @Test
     void aSeedRunsTheSameInAnotherProcess() throws Exception {
         long seed = 7;
-        Process other = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Simulate.class.getName(),
-                        "--seed",
-                        Long.toString(seed))
+        Process other = Jvm.with().running(Simulate.class, "--seed", Long.toString(seed))
                 .redirectErrorStream(true)
                 .start();
         String told = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

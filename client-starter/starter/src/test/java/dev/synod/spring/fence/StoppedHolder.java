@@ -2,11 +2,11 @@ package dev.synod.spring.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** A holder's process, stopped by SIGSTOP in the middle of its transaction, after it has read and before it writes. */
 final class StoppedHolder {
@@ -15,16 +15,8 @@ final class StoppedHolder {
 
     /** What the process says in the end, if {@code others} write while it is stopped. Its errors go to a file. */
     static String says(Class<?> program, Path directory, Runnable others, String... arguments) throws Exception {
-        var command = Stream.concat(
-                Stream.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName()),
-                Stream.of(arguments));
-        var holder = new ProcessBuilder(command.toList())
+        var holder = Jvm.with("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+                .running(program, arguments)
                 .redirectError(directory.resolve("errors").toFile())
                 .start();
         try (var output = holder.inputReader();

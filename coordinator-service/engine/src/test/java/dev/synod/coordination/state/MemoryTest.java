@@ -21,11 +21,10 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -81,11 +80,10 @@ class MemoryTest {
     /** Runs a program in a process of its own, and returns what it prints. */
     private static List<String> run(String heap, Class<?> program, String... arguments)
             throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(
-                java, heap, "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), program.getName()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process process = Jvm.with(heap, "-XX:+UseSerialGC")
+                .running(program, arguments)
+                .redirectErrorStream(true)
+                .start();
         List<String> lines = process.inputReader().lines().toList();
         assertThat(process.waitFor()).as("%s", lines).isZero();
         return lines;

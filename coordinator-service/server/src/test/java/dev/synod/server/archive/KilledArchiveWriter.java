@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.EventFilter;
+import dev.synod.testreport.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -79,12 +79,8 @@ record KilledArchiveWriter(String place, String cluster, long all, long rate, in
     }
 
     private Process process(long began) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx256m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ArchiveWriterProcess.class.getName(),
+        return Jvm.with("-Xmx256m").running(
+                        ArchiveWriterProcess.class,
                         place,
                         cluster,
                         Long.toString(all),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.server.SynodServer;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.wiring.SnapshotRestore;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -151,9 +152,7 @@ class TokensOfVerbsTest {
 
     /** In a process of its own, which has this token in its environment. */
     private Said runWith(String token) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(
-                java, "-cp", System.getProperty("java.class.path"), SynodServer.class.getName(), "status", url());
+        var process = Jvm.with().running(SynodServer.class, "status", url());
         process.environment().put("SYNOD_TOKEN", token);
         var running = process.redirectErrorStream(true).start();
         var text = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -13,6 +13,7 @@ import dev.synod.server.journal.file.JournalOptions;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import dev.synod.server.journal.storage.SimulatedDisk.Trouble;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -165,12 +166,7 @@ class DataDirectoryTest {
 
     @Test
     void aDirectoryInUseByAnotherProcessIsRefusedUntilThatIsKilled() throws Exception {
-        Process holder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        JournalHolder.class.getName(),
-                        temporary.toString())
+        Process holder = Jvm.with().running(JournalHolder.class, temporary.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {

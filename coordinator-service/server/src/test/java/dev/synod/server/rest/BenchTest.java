@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.synod.server.SynodServer;
 import dev.synod.server.cli.process.ExitCode;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +41,10 @@ class BenchTest {
     }
 
     private Process bench(String... options) throws IOException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(
-                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                SynodServer.class.getName(), "bench", "--url=http://localhost:" + http.port()));
-        command.addAll(List.of(options));
-        var process = new ProcessBuilder(command)
+        var bench = Jvm.with("-XX:TieredStopAtLevel=1")
+                .running(SynodServer.class, "bench", "--url=http://localhost:" + http.port());
+        bench.command().addAll(List.of(options));
+        var process = bench
                 .redirectOutput(directory.resolve("out").toFile())
                 .redirectError(directory.resolve("err").toFile())
                 .start();

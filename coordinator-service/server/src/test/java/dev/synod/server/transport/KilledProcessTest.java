@@ -7,8 +7,8 @@ import dev.synod.node.TransportContract.Heard;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,14 +69,8 @@ final class KilledProcessTest {
     }
 
     private Process process() throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        PeerProcess.class.getName(),
-                        network.at(TWO).toString(),
-                        network.at(ONE).toString())
+        return Jvm.with("-Xmx64m")
+                .running(PeerProcess.class, network.at(TWO).toString(), network.at(ONE).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.synod.server.SynodServer;
+import dev.synod.testreport.Jvm;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -37,12 +38,8 @@ class FailingRequestsTest {
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         output = directory.resolve("output");
-        server = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SynodServer.class.getName(),
+        server = Jvm.with("-XX:TieredStopAtLevel=1").running(
+                        SynodServer.class,
                         "server",
                         "--server.port=" + apiPort,
                         "--management.server.port=" + healthPort,

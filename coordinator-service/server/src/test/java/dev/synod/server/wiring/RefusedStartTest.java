@@ -3,6 +3,7 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.SynodServer;
+import dev.synod.testreport.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,8 @@ class RefusedStartTest {
     void aBadCallersFileIsReportedWithoutAWarningOfTomcat() throws Exception {
         var callers = Files.writeString(directory.resolve("callers.yaml"), "callers: nobody\n");
         var output = directory.resolve("output");
-        var server = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SynodServer.class.getName(),
+        var server = Jvm.with("-XX:TieredStopAtLevel=1").running(
+                        SynodServer.class,
                         "server",
                         "--server.port=0",
                         "--synod.node.data-dir=" + directory.resolve("data"),

@@ -2,8 +2,8 @@ package dev.synod.server.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Jvm;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,8 +28,7 @@ class StopSignalTest {
 
     @Test
     void itsWorkMayFailMeanwhile() throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var verb = new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), Stopped.class.getName())
+        var verb = Jvm.with().running(Stopped.class)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
