@@ -44,6 +44,9 @@ final class OutgoingStream extends FrameStream {
     /** How the reason begins if the host has no address. */
     static final String UNRESOLVED = "Unable to resolve host ";
 
+    /** The reason if the host's name is still being looked up. */
+    static final String NO_NAME_SERVICE = "the name service does not answer";
+
     /** The reason if another program answers the greeting, for example a server of HTTP. */
     static final String NOT_A_NODE = "answers, but not as a node of Synod";
 
@@ -53,6 +56,7 @@ final class OutgoingStream extends FrameStream {
     private final TransportContext transport;
     private final PeerAddress address;
     private final Events events;
+    private boolean isResolved;
     private boolean isConnected;
     private boolean left;
     private long welcomedNanos;
@@ -81,6 +85,7 @@ final class OutgoingStream extends FrameStream {
         if (!isOpen()) {
             return;
         }
+        isResolved = true;
         var connecting = new Bootstrap()
                 .group(transport.loop())
                 .channel(NioSocketChannel.class)
@@ -163,7 +168,9 @@ final class OutgoingStream extends FrameStream {
 
     @Override
     void silent() {
-        if (isConnected && !isAccepted()) {
+        if (!isResolved) {
+            end(farewell(NO_NAME_SERVICE));
+        } else if (isConnected && !isAccepted()) {
             end(farewell(NO_ANSWER));
         } else {
             super.silent();

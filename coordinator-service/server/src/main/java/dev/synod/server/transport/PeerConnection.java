@@ -204,7 +204,8 @@ final class PeerConnection implements OutgoingStream.Events {
     /** Without a warning, a peer with a wrong address would only seem to be down. */
     private void warnOfWrongAddress(String reason) {
         unresolved = reason.startsWith(OutgoingStream.UNRESOLVED) ? unresolved + 1 : 0;
-        if (unresolved == UNRESOLVED && transport.once().first(peer, address, "unresolved")) {
+        boolean hasNoAddress = unresolved == UNRESOLVED || reason.equals(OutgoingStream.NO_NAME_SERVICE);
+        if (hasNoAddress && transport.once().first(peer, address, "unresolved")) {
             LOG.warn("node={} peer={} at={} has a host name that does not resolve; this node keeps trying: {}",
                     transport.settings().self(), peer, address, reason);
         }

@@ -1,11 +1,14 @@
 package dev.synod.server.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.synod.testreport.Jvm;
 import java.io.File;
 import java.net.spi.InetAddressResolverProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,5 +50,27 @@ final class NameCacheTest {
                 .toList();
         System.out.printf("found at its new address after %s ms%n", found);
         assertThat(found).hasSize(1).allMatch(millis -> millis < SOON);
+    }
+
+    /** Java waits for ever if its file of hosts is a pipe to which nobody writes. */
+    @Test
+    void aNameServiceThatDoesNotAnswerIsLogged(@TempDir Path directory) throws Exception {
+        Path hosts = directory.resolve("hosts");
+        assertThat(new ProcessBuilder("mkfifo", hosts.toString()).start().waitFor()).isZero();
+        Path said = directory.resolve("said");
+
+        Process process = Jvm.with("-Xmx64m", "-Djdk.net.hosts.file=" + hosts)
+                .running(PeerProcess.class, "127.0.0.1:0", "synod-0:7172")
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start();
+        try {
+            await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> assertThat(said)
+                    .content()
+                    .contains("node=2 peer=1 at=synod-0:7172 has a host name that does not resolve")
+                    .contains("the name service does not answer"));
+        } finally {
+            process.destroyForcibly();
+        }
     }
 }
