@@ -5,11 +5,14 @@ import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -20,13 +23,15 @@ import tools.jackson.databind.JsonNode;
             "Makes the nodes at these addresses the members. It removes all others, then adds the missing ones, one "
                     + "at a time, and waits until each votes. If they are the members already, it changes nothing.",
             "",
-            "A missing node must run, and its API must have the port of --url: the verb asks the node for its id."
+            "A missing node must run, and its API must have the port of --url: the verb asks the node for its id. "
+                    + "It removes nobody until all missing nodes have answered."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:these nodes are the members", "77:not settled within --within"})
 final class SettleCommand extends InstanceCommand {
 
     private static final String MEMBERS = "/v1/cluster/members";
+    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.-]+):[0-9]{1,5}");
     private static final Duration WITHIN = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
@@ -50,6 +55,12 @@ final class SettleCommand extends InstanceCommand {
 
     @Override
     public Integer call() {
+        for (var address : addresses) {
+            if (!ADDRESS.matcher(address).matches()) {
+                throw new ParameterException(
+                        spec().commandLine(), "'" + address + "' is not an address. Write for example synod-0:7172");
+            }
+        }
         long start = System.nanoTime();
         String told = "";
         while (true) {
@@ -86,17 +97,20 @@ final class SettleCommand extends InstanceCommand {
             return new Step.Unsettled(reply.summary());
         }
         var members = reply.json().path("members");
+        var missing = new LinkedHashMap<String, Integer>();
+        for (var address : addresses) {
+            if (members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals)) {
+                missing.put(address, newId(instance, address, members));
+            }
+        }
         var surplus = members.valueStream()
                 .filter(member -> !addresses.contains(addressOf(member)))
                 .findFirst();
         if (surplus.isPresent()) {
             return remove(instance, surplus.get());
         }
-        var missing = addresses.stream()
-                .filter(address -> members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals))
-                .findFirst();
-        if (missing.isPresent()) {
-            return add(instance, missing.get());
+        if (!missing.isEmpty()) {
+            return add(instance, missing.firstEntry().getKey(), missing.firstEntry().getValue());
         }
         var change = reply.json().path("changes").valueStream().findFirst();
         return change.<Step>map(it -> new Step.Unsettled("waiting for node " + it.path("id").asString()))
@@ -112,12 +126,27 @@ final class SettleCommand extends InstanceCommand {
         return after("removing " + name, instance.delete(MEMBERS + "/" + member.path("id").asString(), WITHIN));
     }
 
-    private static Step add(InstanceClient instance, String address) throws IOException {
+    /**
+     * Asks a node for its id. A mistyped address must be noticed before a member is removed, which cannot be undone.
+     *
+     * @throws IOException if the node does not tell its id, or if that is a member's
+     */
+    private static int newId(InstanceClient instance, String address, JsonNode members) throws IOException {
         var there = instance.at(address).get("/v1/cluster", WITHIN);
         if (!there.ok()) {
-            return new Step.Unsettled(address + " answered " + there.summary());
+            throw new IOException(address + " answered " + there.summary());
         }
         int id = there.json().path("self").asInt();
+        for (var member : members) {
+            if (member.path("id").asInt() == id) {
+                throw new IOException(address + " is the host of node " + id + ", which is a member at "
+                        + addressOf(member) + ". Write the addresses of members as synod members shows them");
+            }
+        }
+        return id;
+    }
+
+    private static Step add(InstanceClient instance, String address, int id) throws IOException {
         var added = instance.post(MEMBERS, Map.of("id", id, "address", address), WITHIN);
         return after("adding node " + id + " at " + address, added);
     }
