@@ -10,10 +10,12 @@ import ch.qos.logback.core.util.FileSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -209,11 +211,13 @@ final class AuditFile implements AutoCloseable {
     private final class CountingAppender extends RollingFileAppender<String> {
 
         private volatile boolean isFailing;
+        private Optional<Object> openedKey = Optional.empty();
 
         @Override
         public void openFile(String name) throws IOException {
             super.openFile(name);
             isFailing = false;
+            openedKey = fileKey();
             if (getOutputStream() instanceof ResilientOutputStreamBase stream) {
                 stream.addRecoveryListener(new RecoveryListener() {
                     @Override
@@ -229,7 +233,28 @@ final class AuditFile implements AutoCloseable {
             }
         }
 
+        /** Identifies the file that has the log's name now; empty if there is none. */
+        private Optional<Object> fileKey() {
+            try {
+                return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
+            } catch (IOException gone) {
+                return Optional.empty();
+            }
+        }
+
+        /** If somebody has moved or deleted the file, Logback would go on writing to it. */
+        private void reopenIfMoved() {
+            try {
+                if (isStarted() && !fileKey().equals(openedKey)) {
+                    openFile(file.toString());
+                }
+            } catch (IOException unwritable) {
+                isFailing = true;
+            }
+        }
+
         void appendAll(List<String> lines) {
+            reopenIfMoved();
             doAppend(String.join(System.lineSeparator(), lines));
             if (isFailing || !isStarted()) {
                 lose(lines.size());

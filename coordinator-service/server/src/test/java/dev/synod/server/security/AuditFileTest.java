@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.unit.DataSize;
 
 /** The audit log's files: never too large, never in the way of a request. */
@@ -43,6 +45,20 @@ class AuditFileTest {
         }
 
         assertThat(Files.readAllLines(path)).containsExactly("a", "ä");
+    }
+
+    /** As logrotate does it, with and without its option {@code create}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"audit.jsonl", "another"})
+    void beginsAgainIfItsFileWasMovedAway(String created) throws IOException {
+        var path = directory.resolve("audit.jsonl");
+        try (var file = open(path, DataSize.ofMegabytes(1))) {
+            Files.move(path, directory.resolve("moved"));
+            Files.createFile(directory.resolve(created));
+            file.write("a");
+        }
+
+        assertThat(path).hasContent("a");
     }
 
     @Test
