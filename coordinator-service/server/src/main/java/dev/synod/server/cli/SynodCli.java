@@ -7,6 +7,9 @@ import dev.synod.server.cli.process.ParentWatch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +39,11 @@ public final class SynodCli {
 
     /** The launcher trains the JVM's cache with this verb, so that verbs start quickly. It is not for users. */
     private static final String REHEARSAL = "rehearse";
+
+    /** {@code S_IFMT} and {@code S_IFIFO} of POSIX. */
+    private static final int FILE_TYPE = 0xF000;
+
+    private static final int PIPE = 0x1000;
 
     private SynodCli() {}
 
@@ -84,6 +92,7 @@ public final class SynodCli {
         verbs.addTo(line, verb);
         return line.registerConverter(Duration.class, OptionValues::duration)
                 .registerConverter(URI.class, OptionValues::url)
+                .setOut(new PrintWriter(System.out, true, Charset.defaultCharset())) // the parser's hides errors
                 .setExpandAtFiles(false) // in "lock NAME -- curl -d @FILE", the file is for curl
                 .setExecutionStrategy(SynodCli::execute)
                 .setParameterExceptionHandler(SynodCli::explain)
@@ -104,7 +113,23 @@ public final class SynodCli {
                     "an argument has characters that this locale cannot read. Use UTF-8, and set LC_ALL=C.UTF-8");
         }
         parsed.asCommandLineList().forEach(SynodCli::refuseEmptyArguments);
-        return new CommandLine.RunLast().execute(parsed);
+        int exitCode = new CommandLine.RunLast().execute(parsed);
+        var verb = parsed.asCommandLineList().getLast();
+        if (exitCode == 0 && verb.getOut().checkError() && !printsToPipe()) {
+            verb.getErr().println("synod: cannot write to standard output. Check that its disk is not full");
+            return ExitCode.FAILED;
+        }
+        return exitCode;
+    }
+
+    /** The reader of a pipe may stop when it has enough, as {@code head} does. That is no failure. */
+    private static boolean printsToPipe() {
+        try {
+            return Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") instanceof Integer mode
+                    && (mode & FILE_TYPE) == PIPE;
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
+        }
     }
 
     /** An empty name would change the path of a request. Lists are exempt: a command may need an empty argument. */
@@ -194,7 +219,7 @@ public final class SynodCli {
                 var url = URI.create(withScheme);
                 var scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
                 boolean isHttp = scheme.equals("http") || scheme.equals("https");
-                if (isHttp && url.getHost() != null) {
+                if (isHttp && url.getHost() != null && url.getPort() <= 65_535) {
                     if (!url.getPath().matches("/?")) {
                         throw new TypeConversionException("'" + text + "' has a path, but an instance has an address of"
                                 + " its own. Write for example http://localhost:7171");

@@ -33,6 +33,7 @@ class BenchOptionsTest {
             bench --plot /no/a.md   | --plot must be a file in a folder that you may write
             bench --output xml      | --output must be table or json
             bench --url ftp://x     | is not the URL of an instance
+            bench --url x:99999     | is not the URL of an instance
             """)
     void aWrongOptionIsExplained(String line, String hint) {
         assertThat(run(line)).isEqualTo(2);

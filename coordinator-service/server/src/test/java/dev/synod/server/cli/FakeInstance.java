@@ -53,6 +53,10 @@ final class FakeInstance implements AutoCloseable {
         return this;
     }
 
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
     /** All requests so far, as method, path and query. */
     List<String> requests() {
         return requests;
@@ -69,7 +73,7 @@ final class FakeInstance implements AutoCloseable {
         var said = new StringWriter();
         var writer = new PrintWriter(said);
         var line = new ArrayList<>(List.of(arguments));
-        line.add(place, "--url=http://127.0.0.1:" + server.getAddress().getPort());
+        line.add(place, "--url=" + url());
         var verbs = SynodCli.line(new SnapshotRestore(), arguments[0]).setOut(writer).setErr(writer);
         return new Run(verbs.execute(line.toArray(String[]::new)), said.toString());
     }

@@ -53,7 +53,7 @@ public final class EventsCommand extends PrintingCommand {
         var instance = instance();
         var out = out();
         boolean isAny = false;
-        while (true) {
+        while (!out.checkError()) {
             var reply = instance.get(path(), WITHIN.plus(POLL)).orRefuse();
             var events = reply.json().path("events");
             if (!events.isArray()) {
@@ -71,6 +71,7 @@ public final class EventsCommand extends PrintingCommand {
             }
             isAny = true;
         }
+        return 0; // nobody reads any more; SynodCli decides whether that is a failure
     }
 
     private String path() {
