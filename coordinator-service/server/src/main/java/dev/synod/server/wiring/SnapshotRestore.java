@@ -27,7 +27,7 @@ public final class SnapshotRestore implements SnapshotTools {
 
     @Override
     public long check(byte[] snapshot) throws Refusal {
-        return read(snapshot, "the received file").through().number();
+        return read(snapshot, "the received file", "Take a new snapshot").through().number();
     }
 
     @Override
@@ -40,7 +40,11 @@ public final class SnapshotRestore implements SnapshotTools {
                 throw new InvalidServerSettingException("--node-id is " + node + " but --members names only "
                         + members.addresses().keySet() + ". Use one of these");
             }
-            var contents = read(Files.readAllBytes(wanted.file()), wanted.file().toString());
+            if (Files.isDirectory(wanted.file())) {
+                throw new InvalidServerSettingException(
+                        wanted.file() + " is a directory. Name a file that synod snapshot has written");
+            }
+            var contents = read(Files.readAllBytes(wanted.file()), wanted.file().toString(), "Use another backup");
             int level = contents.foundation().latest().level();
             if (level > FeatureLevel.NEWEST) {
                 throw new InvalidServerSettingException(wanted.file() + " is from a cluster with feature level " + level
@@ -70,11 +74,11 @@ public final class SnapshotRestore implements SnapshotTools {
         FileJournal.found(path, identity, new Snapshot(contents.through(), SnapshotCodec.encode(contents)), List.of());
     }
 
-    private static SnapshotContents read(byte[] snapshot, String what) throws Refusal {
+    private static SnapshotContents read(byte[] snapshot, String what, String remedy) throws Refusal {
         try {
             return SnapshotCodec.decode(snapshot, FeatureLevel.NEWEST);
         } catch (IllegalArgumentException notWhole) {
-            throw new Refusal(what + " cannot be used: " + notWhole.getMessage() + ". Take a new snapshot", notWhole);
+            throw new Refusal(what + " cannot be used: " + notWhole.getMessage() + ". " + remedy, notWhole);
         }
     }
 }

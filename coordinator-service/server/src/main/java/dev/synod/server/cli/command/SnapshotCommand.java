@@ -48,6 +48,9 @@ public final class SnapshotCommand extends InstanceCommand {
             var example = file.resolve("synod.snapshot");
             return failed(file + " is a directory. Name a file, such as " + example);
         }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            return failed(file + " is not a regular file. Name a file, and copy it from there");
+        }
         var download = instance().download("/v1/cluster/snapshot", WITHIN);
         if (!download.ok()) {
             throw download.reply().refusal();
@@ -76,7 +79,8 @@ public final class SnapshotCommand extends InstanceCommand {
     }
 
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
-    static void write(Path file, byte[] snapshot) throws IOException {
+    static void write(Path named, byte[] snapshot) throws IOException {
+        var file = Files.exists(named) ? named.toRealPath() : named; // a link stays a link
         var beside = file.resolveSibling(file.getFileName() + ".part");
         try {
             Files.write(beside, snapshot);

@@ -3,6 +3,7 @@ package dev.synod.server.cli.http;
 import dev.synod.api.BearerToken;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -74,12 +75,14 @@ abstract class CallerOptions {
         if (authorities == null) {
             return Optional.empty();
         }
+        if (!Files.isReadable(authorities)) {
+            throw wrong("--ca " + authorities + " is not a readable file");
+        }
         try {
             var trusted = PemSslStoreDetails.forCertificate(authorities.toUri().toString());
             return Optional.of(SslBundle.of(new PemSslStoreBundle(null, trusted)).createSslContext());
         } catch (IllegalStateException unreadable) {
-            throw new ParameterException(verb.commandLine(), "--ca " + authorities + " contains no certificates in "
-                    + "PEM form");
+            throw wrong("--ca " + authorities + " contains no certificates in PEM form");
         }
     }
 }

@@ -22,4 +22,15 @@ class SnapshotCommandTest {
             assertThat(files).containsExactly(inTheWay);
         }
     }
+
+    @Test
+    void aLinkIsFollowed(@TempDir Path backups) throws IOException {
+        var backup = Files.write(backups.resolve("backup"), new byte[] {1});
+        var link = Files.createSymbolicLink(backups.resolve("link"), backup);
+
+        SnapshotCommand.write(link, new byte[] {2});
+
+        assertThat(link).isSymbolicLink();
+        assertThat(backup).hasBinaryContent(new byte[] {2});
+    }
 }

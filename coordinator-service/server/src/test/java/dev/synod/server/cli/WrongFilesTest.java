@@ -1,0 +1,58 @@
+package dev.synod.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.server.wiring.SnapshotRestore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What verbs say if an argument names the wrong file. */
+class WrongFilesTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aSnapshotDoesNotReplaceAPipeOrADevice() throws Exception {
+        var pipe = directory.resolve("pipe").toString();
+        assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+
+        try (var instance = new FakeInstance()) {
+            assertThat(instance.run("snapshot", pipe).said()).contains(pipe + " is not a regular file");
+        }
+    }
+
+    @Test
+    void missingAuthoritiesAreNotCalledEmpty() {
+        try (var instance = new FakeInstance()) {
+            assertThat(instance.run("status", "--ca=" + directory.resolve("ca.pem")).said())
+                    .contains("ca.pem is not a readable file");
+        }
+    }
+
+    @Test
+    void aDirectoryIsNotRestored() {
+        assertThat(restore(directory)).contains("is a directory. Name a file").doesNotContain("Exception");
+    }
+
+    /** Who restores may have no cluster any more. */
+    @Test
+    void anotherBackupIsTheRemedyForADamagedOne() throws IOException {
+        assertThat(restore(Files.writeString(directory.resolve("backup"), "damaged"))).contains("Use another backup");
+    }
+
+    private String restore(Path backup) {
+        var said = new StringWriter();
+        int exitCode = SynodCli.line(new SnapshotRestore(), "restore")
+                .setErr(new PrintWriter(said))
+                .execute("restore", backup.toString(), "--node-id=1", "--cluster-id=new", "--members=1=a:7172",
+                        "--data-dir=" + directory.resolve("data"));
+        assertThat(exitCode).isEqualTo(1);
+        return said.toString();
+    }
+}
