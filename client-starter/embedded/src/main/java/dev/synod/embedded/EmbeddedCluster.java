@@ -111,7 +111,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                 };
                 node = presiding(clock);
                 loop = new NodeLoop(node, cause -> {});
-                loop.start();
+                loop.startAsDaemon();
             }
 
             @Override

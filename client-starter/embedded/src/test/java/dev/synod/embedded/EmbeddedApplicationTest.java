@@ -61,6 +61,19 @@ class EmbeddedApplicationTest {
                 .noneMatch(thread -> thread.getName().startsWith("synod")));
     }
 
+    /** An application that does its work in a runner ends when its main method returns, as it does with a server. */
+    @Test
+    void itsThreadsDoNotKeepTheJvmAlive() {
+        try (var application = start()) {
+            assertThat(application.getBean(Jobs.class).lock(null)).isPositive();
+
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> thread.getName().startsWith("synod"))
+                    .isNotEmpty()
+                    .allMatch(Thread::isDaemon);
+        }
+    }
+
     @Test
     void twoApplicationsInOneJvmAreTwoClusters() {
         try (var other = start()) {

@@ -43,6 +43,12 @@ public final class NodeLoop implements AutoCloseable {
         thread.start();
     }
 
+    /** Starts the loop in a thread that does not keep the JVM alive. */
+    public void startAsDaemon() {
+        thread.setDaemon(true);
+        thread.start();
+    }
+
     public boolean isAlive() {
         return thread.isAlive();
     }
