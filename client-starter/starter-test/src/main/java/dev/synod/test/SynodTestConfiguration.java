@@ -7,6 +7,7 @@ import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneId;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -66,7 +67,8 @@ class SynodTestConfiguration {
     /** A bean, so that it is intercepted as the application's own schedulers are, for example by ShedLock. */
     @Bean(defaultCandidate = false)
     TaskScheduler synodScheduler(SynodControl control) {
-        return new VirtualScheduler(control.timers(), control.clock());
+        // As in Spring's schedulers, a cron expression without a zone means the JVM's zone.
+        return new VirtualScheduler(control.timers(), control.clock().withZone(ZoneId.systemDefault()));
     }
 
     /** Runs {@code @Scheduled} methods in the test's time. Schedulers that the application injects are not replaced. */
