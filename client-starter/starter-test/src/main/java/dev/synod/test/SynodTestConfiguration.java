@@ -47,12 +47,16 @@ class SynodTestConfiguration {
         return ClientExecutors.of(control.executor());
     }
 
-    /** Ends a pause before anything else stops: the shutdown would wait in real time for threads that stand still. */
+    /**
+     * Ends a pause and a cut before anything else stops. The shutdown would wait in real time for threads that stand
+     * still. And if Spring restarts a cached context, the start would wait forever for a session.
+     */
     @Bean
     SmartLifecycle synodPauseLifecycle(SynodControl control) {
         return new PhasedLifecycle(SmartLifecycle.DEFAULT_PHASE) {
             @Override
             protected void end() {
+                control.reconnect();
                 control.endPause();
             }
         };

@@ -62,6 +62,18 @@ class RestartedShopTest {
         }
     }
 
+    /** Otherwise the start waits forever for a session, since nothing advances the time. */
+    @Test
+    void whomATestLeftCutOffStartsAgainWhenSpringRestartsIt(SynodControl synod) {
+        synod.cutOff();
+
+        context.pause();
+        context.restart();
+
+        assertThat(session.state()).isEqualTo(SynodSession.State.SAFE);
+        assertThat(shop.report()).isEqualTo("reported");
+    }
+
     /** ShedLock#322: what a process had begun when it died was not done before the next day. */
     @Test
     void whatWasLeftBehindWhileNobodyRanIsDoneAfterTheStart(SynodControl synod) {
