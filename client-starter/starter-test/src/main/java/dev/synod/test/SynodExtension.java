@@ -5,6 +5,7 @@ import dev.synod.client.CausalContextHolder;
 import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,7 +23,7 @@ import org.springframework.test.context.support.TestConstructorUtils;
  * Provides each test with a {@link SynodControl} and an empty causal context. With an application, it is the
  * application's, restored to its initial state. Without one, it is new, and JUnit closes it after the test.
  */
-final class SynodExtension implements BeforeEachCallback, ParameterResolver {
+final class SynodExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
 
     /** What the cluster in the test's JVM is compiled for. */
     private static final int JAVA = 21;
@@ -46,7 +47,20 @@ final class SynodExtension implements BeforeEachCallback, ParameterResolver {
     @Override
     public void beforeEach(ExtensionContext test) {
         CausalContextHolder.replace(CausalContext.EMPTY);
-        applications(test).ifPresent(SynodControl::restore);
+        applications(test).ifPresent(control -> {
+            control.restore();
+            // Kept for afterEach: if Spring has closed the context by then, asking for it would start a new one.
+            test.getStore(OURS).put(DatabaseFaults.class, control.faults());
+        });
+    }
+
+    /** Repairs the databases. Spring may use them before {@link #beforeEach}, for the next test's {@code @Sql}. */
+    @Override
+    public void afterEach(ExtensionContext test) {
+        var faults = test.getStore(OURS).get(DatabaseFaults.class, DatabaseFaults.class);
+        if (faults != null) {
+            faults.befall(DatabaseFaults.Fault.NONE);
+        }
     }
 
     /** Lets a constructor of the test class get the same cluster as the test method. */
