@@ -17,13 +17,18 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DeferredImportSelector;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** Replaces the starter's client, clock and threads by those of the test's cluster. */
 @Configuration(proxyBeanMethods = false)
+@Import(SynodTestConfiguration.LastConfigurer.class)
 class SynodTestConfiguration {
 
     @Bean
@@ -75,12 +80,6 @@ class SynodTestConfiguration {
         return new VirtualScheduler(control.timers(), control.clock().withZone(ZoneId.systemDefault()));
     }
 
-    /** Runs {@code @Scheduled} methods in the test's time. Schedulers that the application injects are not replaced. */
-    @Bean
-    SchedulingConfigurer synodScheduling(@Qualifier("synodScheduler") TaskScheduler scheduler) {
-        return registrar -> registrar.setTaskScheduler(scheduler);
-    }
-
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static BeanPostProcessor synodDatabaseFaults(ObjectProvider<SynodControl> control) {
@@ -90,5 +89,23 @@ class SynodTestConfiguration {
                 return bean instanceof DataSource real ? control.getObject().faults().before(real) : bean;
             }
         };
+    }
+
+    /** Runs {@code @Scheduled} methods in the test's time. Schedulers that the application injects are not replaced. */
+    record VirtualScheduling(@Qualifier("synodScheduler") TaskScheduler scheduler) implements SchedulingConfigurer {
+
+        @Override
+        public void configureTasks(ScheduledTaskRegistrar registrar) {
+            registrar.setTaskScheduler(scheduler);
+        }
+    }
+
+    /** Defines {@link VirtualScheduling} after the application's beans: the last configurer chooses the scheduler. */
+    static final class LastConfigurer implements DeferredImportSelector {
+
+        @Override
+        public String[] selectImports(AnnotationMetadata importing) {
+            return new String[] {VirtualScheduling.class.getName()};
+        }
     }
 }
