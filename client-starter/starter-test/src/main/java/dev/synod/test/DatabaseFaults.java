@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 final class DatabaseFaults {
 
     /** Methods of a connection that work even if the database is gone. */
-    private static final Set<String> ALWAYS = Set.of("close", "isClosed", "isValid", "toString", "hashCode");
+    private static final Set<String> ALWAYS = Set.of("close", "isClosed", "toString", "hashCode");
 
     private volatile Fault fault = Fault.NONE;
 
@@ -60,16 +60,22 @@ final class DatabaseFaults {
         return call.proceed() instanceof Connection real ? watched(real) : null;
     }
 
+    @SuppressWarnings("ReferenceEquality") // this is the equals of the proxy
     private Connection watched(Connection real) {
         return (Connection) Proxy.newProxyInstance(
                 DatabaseFaults.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
-                (proxy, method, arguments) -> asked(real, method, arguments));
+                (proxy, method, arguments) -> method.getName().equals("equals")
+                        ? proxy == arguments[0]
+                        : asked(real, method, arguments));
     }
 
     private @Nullable Object asked(Connection real, Method method, @Nullable Object @Nullable [] arguments)
             throws Throwable {
         var now = fault;
+        if (now == Fault.GONE && method.getName().equals("isValid")) {
+            return false;
+        }
         if (now == Fault.GONE && !ALWAYS.contains(method.getName())) {
             throw gone();
         }

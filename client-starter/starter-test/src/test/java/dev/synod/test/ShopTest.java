@@ -8,8 +8,11 @@ import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Locks;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.StaleFencingTokenException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -186,6 +189,25 @@ class ShopTest {
 
         synod.mendDatabase();
         assertThat(shop.booked()).isEqualTo(booked);
+    }
+
+    @Test
+    void aConnectionIsNotValidWhileItsDatabaseIsGone(SynodControl synod, @Autowired DataSource database)
+            throws SQLException {
+        try (var connection = database.getConnection()) {
+            synod.failDatabase();
+            assertThat(connection.isValid(1)).isFalse();
+
+            synod.mendDatabase();
+            assertThat(connection.isValid(1)).isTrue();
+        }
+    }
+
+    @Test
+    void aConnectionEqualsItself(@Autowired DataSource database) throws SQLException {
+        try (var connection = database.getConnection()) {
+            assertThat(List.of(connection).indexOf(connection)).isZero();
+        }
     }
 
     @Test
