@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
+import org.springframework.scheduling.support.TaskUtils;
 
 /** Runs scheduled methods in a test's time, which does not advance while they run. ShedLock may subclass it. */
 class VirtualScheduler implements TaskScheduler {
@@ -77,7 +78,7 @@ class VirtualScheduler implements TaskScheduler {
         private volatile Instant due = clock.instant();
 
         Scheduled(Runnable task, Trigger trigger) {
-            this.task = task;
+            this.task = TaskUtils.decorateTaskWithErrorHandler(task, null, true); // logs what the task throws
             this.trigger = trigger;
         }
 
@@ -93,12 +94,9 @@ class VirtualScheduler implements TaskScheduler {
 
         private void fire() {
             var begun = clock.instant();
-            try {
-                task.run();
-            } finally {
-                done.update(due, begun, clock.instant());
-                next();
-            }
+            task.run();
+            done.update(due, begun, clock.instant());
+            next();
         }
 
         @Override
