@@ -210,6 +210,7 @@ public final class SynodControl implements AutoCloseable {
 
     /**
      * Makes commits to the application's databases fail, as if the connection ended at that moment. Nothing is written.
+     * Statements outside a transaction still succeed.
      */
     public void loseCommits() {
         faults.befall(Fault.COMMITS_LOST);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Gives tests a {@link SynodControl} parameter: a cluster in their own JVM, with a clock that only the test advances.
  *
- * <p>With {@code @SpringBootTest}, or another annotation that starts a Spring Boot application, the application is the
- * process under test, and its control is also a bean. {@code @Scheduled} methods run when the test advances the time.
+ * <p>With {@code @SpringBootTest}, the application is the process under test, and its control is also a bean.
+ * {@code @Scheduled} methods run when the test advances the time.
  * The cluster and its clock live as long as the application context, which Spring reuses for other tests with the same
  * configuration. So tests that share an application must not run in parallel.
  *
@@ -21,6 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Applications with different configurations have different clusters. If they share a database, the fencing tokens
  * and cursors of one do not fit the other: "Tests" in the reference says what to do.
+ *
+ * <p>In a slice, such as {@code @WebMvcTest}, Synod's annotations have no effect unless the test imports Synod's
+ * auto-configuration, as the reference shows.
  *
  * <p>Without Spring, each test gets an empty cluster of its own.
  */
