@@ -16,6 +16,8 @@ import dev.synod.paxos.Configuration;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +31,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A cluster of one node inside this process: the production engine, with a journal in memory that is not kept. */
 public final class EmbeddedCluster implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(EmbeddedCluster.class.getName());
 
     /** There are no other nodes, so heartbeats may be rare. */
     private static final NodeSettings.Pace PACE = new NodeSettings.Pace(Duration.ofSeconds(1), Duration.ofSeconds(3));
@@ -110,7 +114,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                     }
                 };
                 node = presiding(clock);
-                loop = new NodeLoop(node, cause -> {});
+                loop = new NodeLoop(node, cause -> LOG.log(Level.ERROR, "the embedded cluster has stopped", cause));
                 loop.startAsDaemon();
             }
 
