@@ -114,18 +114,13 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
 
     /** Runs all tasks in order. A failure is logged: Spring does not pass exceptions of these listeners on. */
     private Mono<Void> publish() {
-        return Mono.defer(() -> {
-            var next = afterCommit.poll();
-            if (next == null) {
-                isCommitted = true;
-                return Mono.empty();
-            }
-            return next.onErrorResume(e -> {
-                        LOG.error("after a commit, an event could not be published: {}", e.getMessage(), e);
-                        return Mono.empty();
-                    })
-                    .then(publish());
-        });
+        return Mono.fromSupplier(afterCommit::poll)
+                .flatMap(task -> task.onErrorResume(e -> {
+                    LOG.error("after a commit, an event could not be published: {}", e.getMessage(), e);
+                    return Mono.empty();
+                }))
+                .repeat(() -> !afterCommit.isEmpty()) // a recursion would overflow the stack
+                .then(Mono.fromRunnable(() -> isCommitted = true));
     }
 
     @Override

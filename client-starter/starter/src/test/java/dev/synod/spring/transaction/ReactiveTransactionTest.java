@@ -76,6 +76,18 @@ class ReactiveTransactionTest {
     }
 
     @Test
+    void aTransactionWithThousandsOfEventsEndsAndReleasesItsLock() {
+        with((shop, transaction) -> {
+            var sales = Flux.range(0, 10_000).concatMap(sale -> shop.sell("sale " + sale));
+
+            transaction.transactional(shop.lockedFlux(sales)).blockLast(Duration.ofSeconds(30));
+
+            assertThat(story).hasSize(10_002).endsWith("published sale 9999");
+            assertThat(cluster.isAnyHeld()).isFalse();
+        });
+    }
+
+    @Test
     void theCallersTransactionCountsToo() {
         with((shop, transaction) -> {
             transaction.transactional(shop.sell("one").then(shop.sell("two"))).block();
