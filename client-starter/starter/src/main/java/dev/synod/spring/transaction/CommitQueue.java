@@ -1,5 +1,6 @@
 package dev.synod.spring.transaction;
 
+import dev.synod.client.SynodException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -45,7 +46,31 @@ public final class CommitQueue implements Runnable {
     /** Called in the transaction's thread, after the commit. */
     @Override
     public void run() {
-        end(true).forEach(Runnable::run);
+        runAll(end(true));
+    }
+
+    /**
+     * Runs all tasks, and then throws the last failure. If Synod cannot be reached, the other tasks are not tried: the
+     * transaction's connection is still in use, and each of them would wait as long.
+     */
+    static void runAll(List<Runnable> tasks) {
+        RuntimeException failure = null;
+        for (var task : tasks) {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                if (failure != null) {
+                    e.addSuppressed(failure);
+                }
+                failure = e;
+            }
+            if (failure instanceof SynodException.Unavailable) {
+                break;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Does nothing the second time: after a rollback, also to a savepoint, there was no first. */

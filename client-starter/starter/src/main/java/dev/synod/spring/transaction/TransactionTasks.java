@@ -1,6 +1,5 @@
 package dev.synod.spring.transaction;
 
-import dev.synod.client.SynodException;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -95,24 +94,13 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
         publish();
     }
 
-    /**
-     * Runs all tasks, and keeps their exception until the other listeners have run. If Synod cannot be reached, the
-     * other tasks are not tried: the transaction's connection is still in use, and each of them would wait as long.
-     */
+    /** Runs all tasks, and keeps their exception until the other listeners have run. */
     private void publish() {
         isCommitted = true; // what a task calls need not wait
-        for (var task : afterCommit) {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                if (failure != null) {
-                    e.addSuppressed(failure);
-                }
-                failure = e;
-            }
-            if (failure instanceof SynodException.Unavailable) {
-                return;
-            }
+        try {
+            CommitQueue.runAll(afterCommit);
+        } catch (RuntimeException e) {
+            failure = e;
         }
     }
 

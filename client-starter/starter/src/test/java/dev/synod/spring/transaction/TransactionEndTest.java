@@ -71,6 +71,22 @@ class TransactionEndTest {
         assertThat(story).containsExactly("event", "listener", Status.COMMITTED);
     }
 
+    /** The elements of a Flux wait in such a queue. */
+    @Test
+    void aFailureInAQueueReachesTheCallerAndLaterEventsArePublished() {
+        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
+                    var queue = CommitQueue.ofThread("sales");
+                    Runnable refused = () -> {
+                        throw new IllegalArgumentException("too large");
+                    };
+                    queue.add(refused, Runnable::run);
+                    queue.add(() -> story.add("event"), Runnable::run);
+                }))
+                .hasMessage("too large");
+
+        assertThat(story).containsExactly("event");
+    }
+
     /** The transaction keeps its connection while each of them waits. */
     @Test
     void ifSynodIsAwayOnlyTheFirstEventWaitsForIt() {
