@@ -37,7 +37,7 @@ public @interface CausalEvent {
     /** Name of the topic. May contain placeholders and SpEL over the parameters, as in {@link DistributedLock#name}. */
     String topic();
 
-    /** Type of the event, 1 to 200 characters. Default: the name of the method. */
+    /** Type of the event, 1 to 200 characters, no control characters. Default: the name of the method. */
     String type() default "";
 
     /**

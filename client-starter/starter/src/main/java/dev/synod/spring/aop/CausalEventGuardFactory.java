@@ -48,6 +48,12 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
                     "is @CausalEvent with a type of " + type.length() + " characters",
                     "Use at most " + LONGEST_TYPE + " characters.");
         }
+        if (type.chars().anyMatch(Character::isISOControl)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "is @CausalEvent with a type that has a control character, such as a line break",
+                    "Remove it from the annotation, or from the setting that the type reads.");
+        }
         var topic = texts.name(annotation.topic(), method);
         AnnotationTexts.requireNotReserved(topic.toString(), method);
         var publishing = new ResultPublisher(

@@ -96,6 +96,7 @@ class MisuseTest {
                 of(ReadsLater.class, ReadsLater::new, "returns CompletableFuture<Stream<Long>>, and nobody can tell"),
                 of(TellsOfUnknown.class, TellsOfUnknown::new, "uses #reslt in '#{#reslt.id}'"),
                 of(TellsNowhere.class, TellsNowhere::new, "has the invalid name 'not a topic'"),
+                of(TellsInTwoLines.class, TellsInTwoLines::new, "a type that has a control character"),
                 of(AtItsInit.class, AtItsInit::new, "is called by Spring on the bean itself"),
                 of(AtItsEnd.class, AtItsEnd::new, "is called by Spring on the bean itself"),
                 of(WhenItIsSet.class, WhenItIsSet::new, "is called by Spring on the bean itself"));
@@ -404,6 +405,13 @@ class MisuseTest {
 
     static class TellsNowhere {
         @CausalEvent(topic = "not a topic")
+        public String run() {
+            return "placed";
+        }
+    }
+
+    static class TellsInTwoLines {
+        @CausalEvent(topic = "orders", type = "placed\n")
         public String run() {
             return "placed";
         }
