@@ -1,5 +1,7 @@
 package dev.synod.spring.aop;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -139,8 +141,11 @@ public final class NameTemplate {
         return named(joined(part -> part instanceof LiteralExpression ? literal(part) : value(part, context)));
     }
 
+    /** In a key, half of a surrogate pair becomes a question mark. An embedded cluster would refuse the event. */
     private String named(String text) {
-        return form == Form.KEY ? KeyNames.shortened(text, LONGEST_KEY) : KeyNames.of(text);
+        return form == Form.KEY
+                ? KeyNames.shortened(new String(text.getBytes(UTF_8), UTF_8), LONGEST_KEY)
+                : KeyNames.of(text);
     }
 
     private String joined(Function<Expression, String> text) {

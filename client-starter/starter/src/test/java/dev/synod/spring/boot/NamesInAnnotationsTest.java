@@ -139,6 +139,14 @@ class NamesInAnnotationsTest {
         assertThat(published.events).singleElement().asString().startsWith("invoices-");
     }
 
+    /** An embedded cluster would refuse the event, after the commit. */
+    @Test
+    void halfACharacterInTheKeyOfAnEventBecomesAQuestionMark() {
+        with(Keys.class, keys -> keys.tell("anna\uD83D"));
+
+        assertThat(published.events).singleElement().asString().endsWith(" anna?");
+    }
+
     @Test
     void longKeysDifferToo() {
         var names = new HashSet<String>();
