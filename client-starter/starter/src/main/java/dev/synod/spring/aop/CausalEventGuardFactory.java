@@ -107,7 +107,7 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
             var known = CausalContextHolder.current();
             var published = stage.thenApplyAsync(
                     value -> {
-                        call.tellKnowing(known, value);
+                        call.prepare(known, value).run();
                         return value;
                     },
                     threads);
@@ -124,7 +124,7 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
             Executor later = begun instanceof CompletionStage<?> ? threads : Runnable::run;
             return end.follow(begun, (value, failure) -> {
                 if (failure == null) {
-                    commit.add(() -> call.tellKnowing(known, value), later);
+                    commit.add(call.prepare(known, value), later);
                 }
             });
         }

@@ -20,7 +20,7 @@ final class ReactorEvents {
         return results.of(Flux.deferContextual(context -> {
             var transaction = CallerTransaction.of(context);
             return results.flux(publisher).concatMap(value -> {
-                Runnable publish = () -> call.tellKnowing(known, value);
+                var publish = call.prepare(known, value);
                 var told = transaction.isPending()
                         ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish, Runnable::run))
                         : ReactiveTransactionEnd.afterCommit(

@@ -41,12 +41,20 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
 
         /** Publishes the result, after the commit if there is a transaction. Ignores null and empty Optionals. */
         void tell(@Nullable Object result) {
+            publication(result).ifPresent(this::publishAfterCommit);
+        }
+
+        /** Throws if the result gives no valid event. Call it before the commit, so that the work is rolled back. */
+        private Optional<Publication> publication(@Nullable Object result) {
             var value = result instanceof Optional<?> optional ? optional.orElse(null) : result;
             if (value == null) {
-                return;
+                return Optional.empty();
             }
             var key = how.key().map(template -> template.of(arguments, value)).filter(text -> !text.isEmpty());
-            var publication = new Publication(how.type(), key, value);
+            return Optional.of(new Publication(how.type(), key, value));
+        }
+
+        private void publishAfterCommit(Publication publication) {
             TransactionEnd.afterCommit(new Runnable() {
                 @Override
                 public void run() {
@@ -77,10 +85,14 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
             return how.type() + " in " + topic;
         }
 
-        /** As {@link #tell}, in another thread than the call's: {@code known} is the call's causal context. */
-        void tellKnowing(CausalContext known, @Nullable Object result) {
-            CausalContextHolder.with(known.merge(CausalContextHolder.current()), () -> {
-                tell(result);
+        /**
+         * Makes the event now, and returns a task that publishes it as {@link #tell} does. The task may run in another
+         * thread than the call's: {@code known} is the call's causal context.
+         */
+        Runnable prepare(CausalContext known, @Nullable Object result) {
+            var publication = publication(result);
+            return () -> CausalContextHolder.with(known.merge(CausalContextHolder.current()), () -> {
+                publication.ifPresent(this::publishAfterCommit);
                 return known;
             });
         }
