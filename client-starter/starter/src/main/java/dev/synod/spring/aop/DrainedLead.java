@@ -1,9 +1,9 @@
 package dev.synod.spring.aop;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /** A lead under which methods run. On shutdown, it is handed over after their calls have ended. */
 public interface DrainedLead {
@@ -17,21 +17,27 @@ public interface DrainedLead {
     void handOver();
 
     /**
-     * Drains the leads, at most for {@code patience} in all, and hands each of them over. Waits 2 s for Synod's
-     * answers; without them, the leads end with the session. Returns the names of the leads with calls that are still
-     * running.
+     * Drains all leads at the same time, at most for {@code patience}, and hands each of them over when its own calls
+     * have ended. Waits 2 s for Synod's answers; without them, the leads end with the session. Returns the names of the
+     * leads with calls that are still running.
      */
     static List<String> handOverAll(Collection<? extends DrainedLead> leads, Duration patience) {
-        var deadline = System.nanoTime() + patience.toNanos();
-        var late = new ArrayList<String>();
-        var handingOver = new DaemonThreads();
+        var late = new ConcurrentSkipListSet<String>();
+        var draining = new RunningCalls();
+        var threads = new DaemonThreads();
         for (var lead : leads) {
-            if (!lead.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
-                late.add(lead.name());
-            }
-            handingOver.run("synod-hand-over-" + lead.name(), lead::handOver);
+            late.add(lead.name());
+            draining.begin();
+            threads.run("synod-hand-over-" + lead.name(), () -> {
+                if (lead.drain(patience)) {
+                    late.remove(lead.name());
+                }
+                draining.end();
+                lead.handOver();
+            });
         }
-        handingOver.awaitEnd(Duration.ofSeconds(2));
-        return late;
+        draining.awaitEnd(patience);
+        threads.awaitEnd(Duration.ofSeconds(2));
+        return List.copyOf(late);
     }
 }
