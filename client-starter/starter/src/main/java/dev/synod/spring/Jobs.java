@@ -24,7 +24,8 @@ public interface Jobs {
      * that process runs it again.
      *
      * @param name a name in the namespace of the jobs
-     * @return whether the task ran here
+     * @return whether the task ran in this call. False does not mean that the task is done: it may still be running, or
+     *     it may have thrown in a process that is still alive, also in this one
      * @throws SynodException as {@link #runNow}
      */
     boolean once(String name, Runnable task);
