@@ -21,6 +21,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * JMS or RabbitMQ alone. With {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are
  * called before its event is published.
  *
+ * <p>The key is computed as soon as the value is there. The value is written as JSON after the commit: an entity then
+ * has its new version, and all later changes of the transaction.
+ *
  * <p>If publishing fails, the caller gets the {@link SynodException}, but the method's work is not undone. After a
  * reactive transaction, the failure is logged instead.
  *

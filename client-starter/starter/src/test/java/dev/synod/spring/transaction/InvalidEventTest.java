@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
 @Timeout(60)
 class InvalidEventTest {
 
-    private static final Order WITHOUT_KEY = new Order(null, "");
+    private static final Order WITHOUT_KEY = new Order(null);
 
     private final TransactionTemplate transaction =
             new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:bad")));
@@ -73,14 +73,9 @@ class InvalidEventTest {
                 .run(context -> trial.accept(context.getBean(Shop.class)));
     }
 
-    record Order(@Nullable String customer, Object lines) {}
+    record Order(@Nullable String customer) {}
 
     static class Shop {
-
-        @CausalEvent(topic = "orders", key = "#{#result.customer}")
-        public Order place(Order order) {
-            return order;
-        }
 
         @CausalEvent(topic = "orders", key = "#{#result.customer}")
         public CompletableFuture<Order> placeLater(Order order) {
