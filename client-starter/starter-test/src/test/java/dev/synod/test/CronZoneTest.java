@@ -18,7 +18,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A cron expression without a zone means the JVM's zone, in a test as in production. */
 @Timeout(60)
-class DefaultZoneTest {
+class CronZoneTest {
 
     @Test
     void aJobRunsAtItsTimeInTheZoneOfTheJvm() {
