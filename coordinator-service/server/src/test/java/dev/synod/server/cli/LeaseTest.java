@@ -110,6 +110,15 @@ class LeaseTest {
         assertThat(instance.run("lock", "ledger", "--", "true").exitCode()).isZero();
     }
 
+    /** In containers, they often have the same host name and process id. With one name, both would lead. */
+    @Test
+    void twoProcessesAreNeverTheSameCandidate() {
+        instance.run("lead", "e", "--", "true");
+        instance.run("lead", "e", "--", "true");
+
+        assertThat(instance.requests()).filteredOn(it -> it.startsWith("PUT ")).hasSize(2).doesNotHaveDuplicates();
+    }
+
     @Test
     void aBlankInANameDoesNotBecomeAPlus() {
         instance.run("lock", "a b", "--", "true");

@@ -7,12 +7,14 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
 /** One candidate in one election, on its own session. */
 final class Candidacy extends RenewedLease {
 
     private final String election;
+    private final String process;
     private final String candidate;
     private final Optional<String> value;
     private String session = "";
@@ -21,10 +23,12 @@ final class Candidacy extends RenewedLease {
     private long position;
 
     /** @param election its name, as a part of a path */
-    Candidacy(InstanceClient instance, String election, String candidate, Duration ttl, Optional<String> value) {
+    Candidacy(InstanceClient instance, String election, String process, Duration ttl, Optional<String> value) {
         super(instance, ttl);
         this.election = "/v1/elections/" + election;
-        this.candidate = candidate;
+        this.process = process;
+        // The cluster would take another process of the same name for this one, and both would lead.
+        candidate = process + "-" + UUID.randomUUID();
         this.value = value;
     }
 
@@ -63,7 +67,7 @@ final class Candidacy extends RenewedLease {
     private void enter() throws IOException {
         var body = new LinkedHashMap<String, Object>();
         body.put("ttl", ttl().toMillis() + "ms");
-        body.put("process", candidate);
+        body.put("process", process);
         value.ifPresent(text -> body.put("value", text));
         session = settled(instance().put(path(), body, ANSWER)).json().path("session").asString();
     }

@@ -34,7 +34,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException unresolved) {
-            // Usual in containers: no resolver knows the machine's name. The process id is enough then.
+            // Usual in containers: no resolver knows the machine's name. Nothing relies on a unique name.
             return "somewhere";
         }
     }
