@@ -335,6 +335,26 @@ class LauncherTest {
         assertThat(run.said().lines()).singleElement().asString().startsWith("started ").endsWith(" status");
     }
 
+    /** The command of {@code synod lock} inherits them. */
+    @Test
+    void passesOnVariablesWithTheNamesOfItsOwn() throws IOException, InterruptedException {
+        var jdk = jdkThatOnlyPrintsItsArguments();
+        tool("jdk/bin/java", "#!/bin/sh\necho \"$version $server $flags\"\n");
+
+        var run = synod(Map.of("JAVA_HOME", jdk, "version", "1.2", "server", "Ann's\ndb", "flags", "-x"), "lock");
+
+        assertThat(run.said()).isEqualTo("1.2 Ann's\ndb -x\n");
+    }
+
+    @Test
+    void theImagesCommandPassesThemOnToo() throws IOException, InterruptedException {
+        var command = Files.readString(Repository.here().root().resolve("docker/synod"));
+        Files.writeString(checkout.resolve("synod"), command);
+        tool("java", "#!/bin/sh\necho \"$role $flags\"\n");
+
+        assertThat(synod(Map.of("role", "admin", "flags", "-x"), "lock").said()).isEqualTo("admin -x\n");
+    }
+
     @Test
     void isPlainShell() throws IOException {
         var text = Files.readString(checkout.resolve("synod"));
