@@ -35,7 +35,10 @@ public final class EventsCommand extends PrintingCommand {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "the topic")
     private String topic = "";
 
-    @Option(names = "--after", paramLabel = "N", description = "only events after sequence N (default: all)")
+    @Option(
+            names = "--after",
+            paramLabel = "N",
+            description = "only events after sequence N, also from the archive (default: those that the topic keeps)")
     private Optional<Long> after = Optional.empty();
 
     @Option(names = "--type", paramLabel = "TYPE", description = "only events of this type")

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
                     + "both come before another client can get the lock. SIGTERM and Ctrl-C give the command 5 s to "
                     + "end, then release the lock. "
                     + "If synod lock itself gets SIGKILL, its command continues to run, but the lock goes to the next "
-                    + "client after the TTL. Then only the fencing token prevents wrong writes."
+                    + "client after the TTL. Then only the fencing token prevents wrong writes. The same holds for "
+                    + "processes that the command leaves behind when it ends."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
