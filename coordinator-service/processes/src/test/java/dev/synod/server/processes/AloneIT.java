@@ -3,6 +3,8 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testreport.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -159,5 +161,25 @@ class AloneIT {
         node.start().awaitReady(ClusterOfProcesses.START);
         assertThat(tokens).isNotEmpty().allSatisfy((lock, token) ->
                 assertThat(node.get("/v1/locks/" + lock).number("fencingToken")).isEqualTo(token));
+    }
+
+    @Test
+    @Tag("long")
+    @Order(9)
+    void saysThatItsDirectoryWasMovedAwayUntilItIsBack() throws IOException {
+        var moved = Files.move(cluster.dataOf(1), cluster.directory().resolve("moved"));
+        try {
+            Await.until("the problem", Duration.ofSeconds(30), this::listsLostJournal);
+            assertThat(node.statusOf("/v1/cluster/snapshot")).as("its remedy").isEqualTo(200);
+        } finally {
+            Files.move(moved, cluster.dataOf(1));
+        }
+
+        Await.until("its end", Duration.ofSeconds(30), () -> !listsLostJournal());
+        assertThat(node.output()).containsOnlyOnce("was moved or deleted");
+    }
+
+    private boolean listsLostJournal() {
+        return node.get("/v1/problems").body().contains("journal-lost");
     }
 }

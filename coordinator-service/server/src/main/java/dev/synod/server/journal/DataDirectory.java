@@ -14,10 +14,12 @@ import dev.synod.server.journal.file.SnapshotId;
 import dev.synod.server.journal.file.SnapshotStore;
 import dev.synod.server.journal.storage.BackgroundTasks;
 import dev.synod.server.journal.storage.DiskFullException;
+import dev.synod.server.journal.storage.DiskStorage;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import dev.synod.server.journal.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -69,6 +71,15 @@ final class DataDirectory implements Closeable {
             claim.close();
             return true;
         });
+    }
+
+    /** See {@link FileJournal#isMissing}. */
+    static boolean lacksJournal(Path path) {
+        try {
+            return new DiskStorage().names(path.resolve(JOURNAL)).isEmpty();
+        } catch (IOException failed) {
+            return failed instanceof NoSuchFileException; // the journal itself reports a disk that fails
+        }
     }
 
     /** Replays the journal to {@code memory}. */

@@ -93,6 +93,11 @@ public final class FileJournal implements Journal {
         });
     }
 
+    /** Whether the files of an open journal were moved or deleted. Writes to them still succeed. It reads the disk. */
+    public static boolean isMissing(Path directory) {
+        return DataDirectory.lacksJournal(directory);
+    }
+
     @Override
     public void replay(Consumer<Persist> memory) {
         if (!(state instanceof State.Unread)) {

@@ -1,10 +1,14 @@
 package dev.synod.server.security;
 
+import dev.synod.api.ProblemList.Item;
+import dev.synod.api.ProblemList.Severity;
+import dev.synod.service.ProblemService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -17,14 +21,23 @@ import org.slf4j.LoggerFactory;
  * <p>Requests trigger a check, at most once per second. It compares the content, not the time, because the path may be
  * a link into a mounted secret that Kubernetes replaces.
  */
-public final class CallersFile {
+public final class CallersFile implements ProblemService.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallersFile.class);
     private static final long LOOK_EVERY = Duration.ofSeconds(1).toNanos();
 
+    private static final Item UNUSABLE = new Item(
+            "callers-file-unusable",
+            Severity.error,
+            "The file in synod.security.callers has changed and cannot be used. All earlier callers are still valid,"
+                    + " and this instance would not start again.",
+            Optional.of("Correct the file. The instance's log says what is wrong."),
+            Optional.empty());
+
     private final Path path;
     private final AtomicLong lastLook = new AtomicLong(System.nanoTime());
     private volatile Seen seen;
+    private volatile boolean isUnusable;
 
     /** The last content, and the valid callers. The content is empty if the file could not be read. */
     private record Seen(Optional<byte[]> content, Callers callers) {
@@ -89,12 +102,20 @@ public final class CallersFile {
             Callers callers = CallersReader.read(
                     content.orElseThrow(() -> new InvalidCallersException("it cannot be read")));
             seen = new Seen(content, callers);
+            isUnusable = false;
             LOG.info("callers={} reloaded from={}", callers.size(), path);
         } catch (InvalidCallersException wrong) {
             seen = new Seen(content, before.callers());
+            isUnusable = true;
             LOG.warn("callers={} stay valid, since the new {} cannot be used: {}", before.callers().size(), path,
                     wrong.getMessage());
         }
+    }
+
+    /** The reason is only in the log: it may quote the file. */
+    @Override
+    public List<Item> problems() {
+        return isUnusable ? List.of(UNUSABLE) : List.of();
     }
 
     private Optional<byte[]> content() {

@@ -11,12 +11,14 @@ import dev.synod.node.RandomSource;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.TraceListener;
 import dev.synod.server.archive.CircuitBreakerArchive;
+import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.ops.CertificateProblems;
 import dev.synod.server.ops.ClusterHealth;
 import dev.synod.server.ops.CounterMetrics;
 import dev.synod.server.ops.LoopHealth;
+import dev.synod.server.ops.LostJournalProblems;
 import dev.synod.server.ops.MemberProblems;
 import dev.synod.server.ops.RefusalProblems;
 import dev.synod.server.ops.SizeMetrics;
@@ -191,6 +193,16 @@ class NodeBeans {
     }
 
     @Bean
+    LostJournalProblems lostJournalProblems(OpenedJournal opened, BackgroundExecutor background) {
+        var plan = opened.plan();
+        return new LostJournalProblems(() -> hasDirectory(plan) && FileJournal.isMissing(plan.directory()), background);
+    }
+
+    private static boolean hasDirectory(NodeConfiguration plan) {
+        return plan.role() == NodeConfiguration.Role.VOTER && plan.database().isEmpty();
+    }
+
+    @Bean
     StatusMetrics standingMeters(Node node) {
         return new StatusMetrics(node::status);
     }
@@ -214,7 +226,8 @@ class NodeBeans {
     }
 
     @Bean
-    StatusReporter standingWatch(Node node, StatusMetrics meters, OpenedJournal opened, Shutdown shutdown) {
+    StatusReporter standingWatch(
+            Node node, StatusMetrics meters, OpenedJournal opened, Shutdown shutdown, LostJournalProblems journal) {
         var window = new EventRetention(node, opened.plan().window());
         var members = memberProblems(node, opened);
         var removal = new RemovedNodeCheck(opened.plan(), node::status, () -> shutdown.because(ExitStatus.WISHED));
@@ -223,6 +236,7 @@ class NodeBeans {
             window.look();
             removal.look();
             members.look();
+            journal.look();
         });
     }
 
@@ -250,11 +264,10 @@ class NodeBeans {
     @Bean
     AuditSettings auditSettings(OpenedJournal opened, Environment environment) {
         var plan = opened.plan();
-        boolean hasDirectory = plan.role() == NodeConfiguration.Role.VOTER && plan.database().isEmpty();
         return Binder.get(environment)
                 .bindOrCreate("synod.audit", SynodServerProperties.Audit.class)
                 .settings(
-                        hasDirectory ? Optional.of(plan.directory()) : Optional.empty(),
+                        hasDirectory(plan) ? Optional.of(plan.directory()) : Optional.empty(),
                         environment.containsProperty(ApiSecurityConfiguration.FILE));
     }
 

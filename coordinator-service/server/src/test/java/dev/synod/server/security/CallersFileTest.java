@@ -66,6 +66,21 @@ class CallersFileTest {
         assertThat(recognized(file, "three")).isInstanceOf(CallerLookup.Known.class);
     }
 
+    /** An operator who has removed a caller must learn that its token still works. */
+    @Test
+    void aBrokenFileIsAProblemUntilItIsMended() throws IOException {
+        var file = CallersFile.open(write("callers.yaml", entry("a", "one")));
+        assertThat(file.problems()).isEmpty();
+
+        write("callers.yaml", "  - nmae: a\n");
+        file.look();
+        assertThat(file.problems()).singleElement().asString().contains("callers-file-unusable");
+
+        write("callers.yaml", entry("b", "two"));
+        file.look();
+        assertThat(file.problems()).isEmpty();
+    }
+
     /** {@code synod token … >> callers.yaml}, when there is no such file yet. */
     @Test
     void theOutputOfSynodTokenIsACompleteFile() throws IOException {
