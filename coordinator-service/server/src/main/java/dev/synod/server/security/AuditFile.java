@@ -242,21 +242,29 @@ final class AuditFile implements AutoCloseable {
             }
         }
 
-        /** If somebody has moved or deleted the file, Logback would go on writing to it. */
-        private void reopenIfMoved() {
+        /**
+         * If somebody has moved or deleted the file, Logback would go on writing to it. Returns false if no new one can
+         * begin. It creates no directory: that may be the data directory, which an operator must move back.
+         */
+        private boolean reopenIfMoved() {
+            if (!isStarted() || fileKey().equals(openedKey)) {
+                return true;
+            }
+            if (!Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
+                return false;
+            }
             try {
-                if (isStarted() && !fileKey().equals(openedKey)) {
-                    openFile(file.toString());
-                }
+                openFile(file.toString());
+                return true;
             } catch (IOException unwritable) {
-                isFailing = true;
+                return false;
             }
         }
 
         void appendAll(List<String> lines) {
-            reopenIfMoved();
+            boolean isInPlace = reopenIfMoved();
             doAppend(String.join(System.lineSeparator(), lines));
-            if (isFailing || !isStarted()) {
+            if (!isInPlace || isFailing || !isStarted()) {
                 lose(lines.size());
             }
         }

@@ -47,7 +47,7 @@ class AuditFileTest {
         assertThat(Files.readAllLines(path)).containsExactly("a", "ä");
     }
 
-    /** As logrotate does it, with and without its option {@code create}. */
+    /** As logrotate does it, which may create an empty file in its place. */
     @ParameterizedTest
     @ValueSource(strings = {"audit.jsonl", "another"})
     void beginsAgainIfItsFileWasMovedAway(String created) throws IOException {
@@ -59,6 +59,20 @@ class AuditFileTest {
         }
 
         assertThat(path).hasContent("a");
+    }
+
+    /** A data directory with nothing but this log could not be moved back, and no node would start in it. */
+    @Test
+    void doesNotCreateADirectoryAgainThatWasMovedAway() throws IOException {
+        var data = directory.resolve("data");
+        var file = open(data.resolve("audit/audit.jsonl"), DataSize.ofMegabytes(1));
+        try (file) {
+            Files.move(data, directory.resolve("moved"));
+            file.write("a");
+        }
+
+        assertThat(data).doesNotExist();
+        assertThat(file.lost()).isOne();
     }
 
     @Test
