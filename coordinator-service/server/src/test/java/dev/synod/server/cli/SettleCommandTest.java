@@ -41,6 +41,16 @@ class SettleCommandTest {
     }
 
     @Test
+    void nobodyIsRemovedForANodeThatIsNamedTwice() {
+        instance.answers("GET /v1/cluster", "{\"self\":4}");
+
+        var run = instance.run("members", "settle", "--within=0s", "a:7172", "127.0.0.1:7172", "127.0.0.1:7127");
+
+        assertThat(run.said()).contains("two of the addresses are on the host of node 4");
+        assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
+    }
+
+    @Test
     void anAddressWithoutAPortIsAUsageError() {
         assertThat(settle("c").exitCode()).isEqualTo(2);
         assertThat(instance.requests()).isEmpty();

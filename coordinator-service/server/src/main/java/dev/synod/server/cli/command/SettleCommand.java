@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
                     + "at a time, and waits until each votes. If they are the members already, it changes nothing.",
             "",
             "A missing node must run, and its API must have the port of --url: the verb asks the node for its id. "
-                    + "It removes nobody until all missing nodes have answered."
+                    + "It removes nobody until all missing nodes have answered. It cannot check their peer ports."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:these nodes are the members", "77:not settled within --within"})
@@ -97,10 +97,13 @@ final class SettleCommand extends InstanceCommand {
             return new Step.Unsettled(reply.summary());
         }
         var members = reply.json().path("members");
-        var missing = new LinkedHashMap<String, Integer>();
+        var missing = new LinkedHashMap<Integer, String>();
         for (var address : addresses) {
             if (members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals)) {
-                missing.put(address, newId(instance, address, members));
+                int id = newId(instance, address, members);
+                if (missing.put(id, address) != null) {
+                    return new Step.Unsettled("two of the addresses are on the host of node " + id + ". Name it once");
+                }
             }
         }
         var surplus = members.valueStream()
@@ -110,7 +113,7 @@ final class SettleCommand extends InstanceCommand {
             return remove(instance, surplus.get());
         }
         if (!missing.isEmpty()) {
-            return add(instance, missing.firstEntry().getKey(), missing.firstEntry().getValue());
+            return add(instance, missing.firstEntry().getValue(), missing.firstEntry().getKey());
         }
         var change = reply.json().path("changes").valueStream().findFirst();
         return change.<Step>map(it -> new Step.Unsettled("waiting for node " + it.path("id").asString()))
