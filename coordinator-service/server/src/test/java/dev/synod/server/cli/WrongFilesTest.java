@@ -27,6 +27,16 @@ class WrongFilesTest {
         }
     }
 
+    /** Perhaps the disk for backups is not mounted. */
+    @Test
+    void aSnapshotDoesNotReplaceALinkToNothing() throws IOException {
+        var link = Files.createSymbolicLink(directory.resolve("latest"), directory.resolve("backups/latest"));
+
+        try (var instance = new FakeInstance()) {
+            assertThat(instance.run("snapshot", link.toString()).said()).contains(link + " is not a regular file");
+        }
+    }
+
     @Test
     void missingAuthoritiesAreNotCalledEmpty() {
         try (var instance = new FakeInstance()) {

@@ -4,6 +4,7 @@ import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -48,7 +49,7 @@ public final class SnapshotCommand extends InstanceCommand {
             var example = file.resolve("synod.snapshot");
             return failed(file + " is a directory. Name a file, such as " + example);
         }
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file)) {
             return failed(file + " is not a regular file. Name a file, and copy it from there");
         }
         var download = instance().download("/v1/cluster/snapshot", WITHIN);
