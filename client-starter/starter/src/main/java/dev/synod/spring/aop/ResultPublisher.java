@@ -8,6 +8,8 @@ import dev.synod.spring.transaction.TransactionEnd;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the results of one method as events.
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param key uses the arguments and the result
  */
 record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type, Optional<NameTemplate> key) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResultPublisher.class);
 
     /**
      * Begins a call with these arguments.
@@ -90,7 +94,13 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
          * thread than the call's: {@code known} is the call's causal context.
          */
         Runnable prepare(CausalContext known, @Nullable Object result) {
-            var publication = publication(result);
+            Optional<Publication> publication;
+            try {
+                publication = publication(result);
+            } catch (RuntimeException e) { // it fails a stage, which the caller may ignore
+                LOG.error("the event {} is not published: {}", this, e.getMessage());
+                throw e;
+            }
             return () -> CausalContextHolder.with(known.merge(CausalContextHolder.current()), () -> {
                 publication.ifPresent(this::publishAfterCommit);
                 return known;

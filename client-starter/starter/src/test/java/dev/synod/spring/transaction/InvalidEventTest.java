@@ -11,9 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -32,6 +35,16 @@ class InvalidEventTest {
     @Test
     void aStageWithoutItsKeyRollsBack() {
         assertRollsBack(shop -> shop.placeLater(WITHOUT_KEY).join(), "is null");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aStageWithoutItsKeyIsLoggedSinceItsCallerMayIgnoreIt(CapturedOutput output) {
+        with(shop -> transaction.executeWithoutResult(status -> {
+            var ignored = shop.placeLater(WITHOUT_KEY);
+        }));
+
+        assertThat(output).contains("the event placeLater in orders is not published");
     }
 
     @Test
