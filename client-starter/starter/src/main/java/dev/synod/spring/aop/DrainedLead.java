@@ -22,6 +22,7 @@ public interface DrainedLead {
      * leads with calls that are still running.
      */
     static List<String> handOverAll(Collection<? extends DrainedLead> leads, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos(); // without threads, the leads drain one by one
         var late = new ConcurrentSkipListSet<String>();
         var draining = new RunningCalls();
         var threads = new DaemonThreads();
@@ -29,7 +30,7 @@ public interface DrainedLead {
             late.add(lead.name());
             draining.begin();
             threads.run("synod-hand-over-" + lead.name(), () -> {
-                if (lead.drain(patience)) {
+                if (lead.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
                     late.remove(lead.name());
                 }
                 draining.end();
