@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,24 +91,80 @@ class LeaseTest {
 
     @Test
     void oneErrorOfTheInstanceEndsNeitherTheWaitForALeadNorAGrantedLock() {
-        var looks = first("500 {\"type\":\"urn:synod:error:internal\"}", "");
+        var looks = new AtomicInteger();
         var renewals = first("503 {\"type\":\"urn:synod:error:overloaded\"}", HELD);
-        instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")
-                .answers("POST /v1/sessions/", "{}")
-                .answers("GET /v1/elections/e", () -> {
-                    var look = next(looks);
-                    var put = instance.requests().getFirst();
-                    var candidate = put.substring(put.lastIndexOf('/') + 1);
-                    return look.isEmpty()
-                            ? "{\"position\":1,\"term\":1,\"leader\":{\"session\":\"s@1\",\"candidate\":\"" + candidate
-                                    + "\"}}"
-                            : look;
-                })
+        leads(() -> 1);
+        instance.answers("GET /v1/elections/e", () -> looks.getAndIncrement() == 0
+                        ? "500 {\"type\":\"urn:synod:error:internal\"}"
+                        : leading(1))
                 .answers("PUT /v1/locks/ledger/holds/", HELD)
                 .answers("POST /v1/locks/ledger/holds/", () -> next(renewals));
 
         assertThat(instance.run("lead", "e", "--", "true").exitCode()).isZero();
         assertThat(instance.run("lock", "ledger", "--", "true").exitCode()).isZero();
+    }
+
+    /** Lets the candidate lead, in the term that the supplier says at that moment. */
+    private void leads(IntSupplier term) {
+        instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")
+                .answers("POST /v1/sessions/", "{}")
+                .answers("GET /v1/elections/e", () -> leading(term.getAsInt()));
+    }
+
+    private String leading(int term) {
+        var put = instance.requests().getFirst();
+        return "{\"position\":1,\"term\":%d,\"leader\":{\"session\":\"s@1\",\"candidate\":\"%s\"}}"
+                .formatted(term, put.substring(put.lastIndexOf('/') + 1));
+    }
+
+    /** Its program has the old token, which others refuse. */
+    @Test
+    void aLeadThatWasLostAndRegainedIsLost() {
+        leads(new AtomicInteger()::incrementAndGet);
+
+        var run = instance.run("lead", "e", "--", "sleep", "20");
+
+        assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
+        assertThat(run.said()).contains("SIGTERM", "another candidate has led meanwhile");
+    }
+
+    @Test
+    void aLockThatWasLostSinceTheLastRenewalIsNoSuccess() {
+        var renewals = first(HELD, "410 {\"type\":\"urn:synod:error:hold-released\"}");
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+
+        var run = instance.run("lock", "ledger", "--ttl", "1h", "--", "true");
+
+        assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
+        assertThat(run.said()).contains("the command ended with 0, but");
+    }
+
+    @Test
+    void aProgramThatEndsWithinItsTtlNeedsNoAnswerForItsSuccess() {
+        var renewals = first(HELD, "503 {\"type\":\"urn:synod:error:no-quorum\"}");
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+
+        assertThat(instance.run("lock", "ledger", "--ttl", "1h", "--", "true").exitCode()).isZero();
+    }
+
+    @Test
+    void aCandidateWithALongTtlWaitsNoLongerInOneRequestThanTheApiAllows() {
+        leads(() -> 1);
+
+        assertThat(instance.run("lead", "e", "--ttl", "1h", "--", "true").exitCode()).isZero();
+        assertThat(instance.requests())
+                .filteredOn(request -> request.startsWith("GET "))
+                .isNotEmpty()
+                .allMatch(request -> request.matches(".*wait=(60000|0)ms"));
+    }
+
+    @Test
+    void aCandidateTriesToEnterUntilItsWaitIsOver() {
+        leads(() -> 1);
+        var entries = first("503 {\"type\":\"urn:synod:error:no-quorum\"}", "{\"session\":\"s@1\"}");
+        instance.answers("PUT /v1/elections/e/candidates/", () -> next(entries));
+
+        assertThat(instance.run("lead", "e", "--wait", "30s", "--", "true").exitCode()).isZero();
     }
 
     /** In containers, they often have the same host name and process id. With one name, both would lead. */

@@ -21,6 +21,8 @@ final class Candidacy extends RenewedLease {
     private String leader = "nobody";
     /** The position of the newest known change of leadership. */
     private long position;
+    /** The term in which the program runs. */
+    private long term;
 
     /** @param election its name, as a part of a path */
     Candidacy(InstanceClient instance, String election, String process, Duration ttl, Optional<String> value) {
@@ -36,17 +38,18 @@ final class Candidacy extends RenewedLease {
     @Override
     Optional<Long> acquire(Optional<Duration> wait) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        enter();
+        enterWithin(wait.orElse(Duration.ZERO));
         while (true) {
             var left = wait.map(all -> all.minusNanos(System.nanoTime() - start)).orElse(ttl());
             try {
-                var poll = left.isNegative() ? Duration.ZERO : shortest(left, ttl().dividedBy(3));
+                var poll = poll(left);
                 var now = look(poll, poll.plus(ANSWER));
                 if (renew(ANSWER).isPresent()) {
                     enter(); // its session expired while no instance answered
                     pause(shortest(left, BETWEEN_TRIES));
                 } else if (leads(now)) {
-                    return Optional.of(now.path("term").asLong());
+                    term = now.path("term").asLong();
+                    return Optional.of(term);
                 }
             } catch (InterruptedIOException stopped) {
                 throw stopped;
@@ -62,6 +65,22 @@ final class Candidacy extends RenewedLease {
     @Override
     String obstacle() {
         return leader + " leads";
+    }
+
+    /** Without {@code --wait}, it tries once: the address may be wrong, and nobody would learn that. */
+    private void enterWithin(Duration wait) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        while (true) {
+            try {
+                enter();
+                return;
+            } catch (IOException unsettled) {
+                if (!wait.minusNanos(System.nanoTime() - start).isPositive()) {
+                    throw unsettled;
+                }
+                pause(BETWEEN_TRIES); // throws if the request was interrupted
+            }
+        }
     }
 
     private void enter() throws IOException {
@@ -92,10 +111,24 @@ final class Candidacy extends RenewedLease {
     /** Notices at once if another candidate leads. */
     @Override
     Optional<String> renewWhenDue() throws IOException {
-        var poll = shortest(left(), ttl().dividedBy(3));
+        var poll = poll(left());
         // An answer that is late must leave time for the renewal.
-        var now = look(poll, shortest(left(), poll.multipliedBy(2)));
-        return leads(now) ? renew(shortest(left(), ANSWER)) : Optional.of(obstacle());
+        var lost = lossIn(look(poll, shortest(left(), poll.multipliedBy(2))));
+        return lost.isPresent() ? lost : renew(shortest(left(), ANSWER));
+    }
+
+    @Override
+    Optional<String> confirm(Duration within) throws IOException {
+        return lossIn(look(Duration.ZERO, within));
+    }
+
+    private Optional<String> lossIn(JsonNode now) {
+        if (!leads(now)) {
+            return Optional.of(obstacle());
+        }
+        return now.path("term").asLong() == term
+                ? Optional.empty()
+                : Optional.of("another candidate has led meanwhile");
     }
 
     @Override

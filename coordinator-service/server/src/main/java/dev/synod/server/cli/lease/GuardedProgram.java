@@ -98,6 +98,14 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
                 ProcessTermination.of(running, RenewedLease.toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
+            renewer.interrupt();
+            renewer.join();
+            // It may be lost since the last renewal, or this process may have been paused.
+            var loss = lost.isDone() ? Optional.of(lost.join()) : lease.loss();
+            if (loss.isPresent()) {
+                tell("the command ended with " + running.exitValue() + ", but perhaps after the loss: " + loss.get());
+                return ExitCode.LOCK_LOST;
+            }
         } catch (InterruptedException stopped) {
             ProcessTermination.of(running, RenewedLease.LONGEST_STOP);
         } catch (ExecutionException impossible) {

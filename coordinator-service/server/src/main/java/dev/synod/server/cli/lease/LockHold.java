@@ -14,8 +14,6 @@ import tools.jackson.databind.node.MissingNode;
 /** One hold of one lock, on its own session. */
 final class LockHold extends RenewedLease {
 
-    private static final Duration LONGEST_POLL = Duration.ofSeconds(60);
-
     private final String path;
     private final String process;
     private String obstacle = "";
@@ -31,7 +29,7 @@ final class LockHold extends RenewedLease {
     Optional<Long> acquire(Optional<Duration> wait) throws IOException, InterruptedException {
         long start = System.nanoTime();
         while (true) {
-            var left = wait.map(all -> all.minusNanos(System.nanoTime() - start)).orElse(LONGEST_POLL);
+            var left = wait.map(all -> all.minusNanos(System.nanoTime() - start)).orElse(ttl());
             try {
                 var hold = ask(left.isNegative() ? Duration.ZERO : left);
                 boolean isHeld = hold.path("state").asString("").equals("held");
@@ -57,8 +55,7 @@ final class LockHold extends RenewedLease {
 
     /** Sends one request. Returns the hold, which may still wait; a missing node if the lock is not free. */
     private JsonNode ask(Duration left) throws IOException, InterruptedException {
-        // At most a third of the TTL: the place in the queue must be renewed too.
-        var poll = shortest(left, shortest(ttl().dividedBy(3), LONGEST_POLL));
+        var poll = poll(left);
         var request = Map.of(
                 "ttl", ttl().toMillis() + "ms",
                 "process", process,
@@ -113,6 +110,11 @@ final class LockHold extends RenewedLease {
     Optional<String> renewWhenDue() throws IOException, InterruptedException {
         pause(ttl().dividedBy(3).minus(sinceRenewal()));
         return renew(shortest(left(), ANSWER));
+    }
+
+    @Override
+    Optional<String> confirm(Duration within) throws IOException {
+        return renew(within);
     }
 
     @Override

@@ -31,6 +31,14 @@ abstract class RenewedLease {
 
     static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
 
+    private static final String NOT_RENEWED = "no renewal was answered in time";
+
+    /** The API refuses a longer wait. */
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(60);
+
+    /** For the answer to {@link #confirm}, which delays the release. */
+    private static final Duration TO_CONFIRM = Duration.ofSeconds(2);
+
     private final InstanceClient instance;
     private final Duration ttl;
 
@@ -68,6 +76,9 @@ abstract class RenewedLease {
     /** Waits until a renewal is due, and renews. Returns why the lease is lost; empty if it is not. */
     abstract Optional<String> renewWhenDue() throws IOException, InterruptedException;
 
+    /** Asks without waiting. Returns why the lease is lost; empty if it has lasted since it was acquired. */
+    abstract Optional<String> confirm(Duration within) throws IOException;
+
     /** Gives the lease back. False if no instance confirmed it; then it ends with its TTL. */
     abstract boolean leave();
 
@@ -85,7 +96,22 @@ abstract class RenewedLease {
                 pause(shortest(left(), BETWEEN_TRIES));
             }
         }
-        return "no renewal was answered in time";
+        return NOT_RENEWED;
+    }
+
+    /** Returns why the lease has not lasted until now; empty if it has. Without an answer, its TTL decides. */
+    final Optional<String> loss() {
+        boolean isInTime = left().isPositive();
+        try {
+            return confirm(TO_CONFIRM);
+        } catch (IOException | RefusedException unanswered) {
+            return isInTime ? Optional.empty() : Optional.of(NOT_RENEWED);
+        }
+    }
+
+    /** How long one request may wait: at most a third of the TTL, since the session must be renewed too. */
+    final Duration poll(Duration left) {
+        return left.isNegative() ? Duration.ZERO : shortest(left, shortest(ttl.dividedBy(3), LONGEST_POLL));
     }
 
     /** The time until the holder must give up. No request for a renewal may take longer. */
