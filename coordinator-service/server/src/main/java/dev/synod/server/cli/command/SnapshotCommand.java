@@ -2,6 +2,7 @@ package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,8 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -82,15 +85,27 @@ public final class SnapshotCommand extends InstanceCommand {
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
     static void write(Path named, byte[] snapshot) throws IOException {
         var file = Files.exists(named) ? named.toRealPath() : named; // a link stays a link
-        var beside = file.resolveSibling(file.getFileName() + ".part");
+        var beside = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try {
-            Files.write(beside, snapshot);
-            try (var channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
+            try (var channel = FileChannel.open(beside, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                keepPermissions(file, beside);
+                Channels.newOutputStream(channel).write(snapshot);
                 channel.force(true);
             }
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(beside);
+        }
+    }
+
+    /** A backup has the data of all events, so its owner may have hidden it from other users. */
+    private static void keepPermissions(Path old, Path replacement) throws IOException {
+        var view = Files.getFileAttributeView(old, PosixFileAttributeView.class);
+        if (view != null && Files.exists(old)) {
+            var permissions = view.readAttributes().permissions();
+            if (!permissions.equals(Files.getPosixFilePermissions(replacement))) { // some file systems cannot set them
+                Files.setPosixFilePermissions(replacement, permissions);
+            }
         }
     }
 }

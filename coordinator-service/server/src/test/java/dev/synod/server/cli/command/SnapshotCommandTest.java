@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,26 @@ class SnapshotCommandTest {
         try (var files = Files.list(backups)) {
             assertThat(files).containsExactly(inTheWay);
         }
+    }
+
+    @Test
+    void aNewBackupIsAsPrivateAsTheOldOne(@TempDir Path backups) throws IOException {
+        var own = PosixFilePermissions.fromString("rw-------");
+        var backup = Files.createFile(backups.resolve("backup"), PosixFilePermissions.asFileAttribute(own));
+
+        SnapshotCommand.write(backup, new byte[] {2});
+
+        assertThat(Files.getPosixFilePermissions(backup)).isEqualTo(own);
+    }
+
+    /** Another run may be writing it, or it may be another user's link. */
+    @Test
+    void anExistingTemporaryFileIsLeftAlone(@TempDir Path backups) throws IOException {
+        var other = Files.write(backups.resolve("backup.part"), new byte[] {1});
+
+        SnapshotCommand.write(backups.resolve("backup"), new byte[] {2});
+
+        assertThat(other).hasBinaryContent(new byte[] {1});
     }
 
     @Test
