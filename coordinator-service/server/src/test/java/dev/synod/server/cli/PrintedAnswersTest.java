@@ -380,4 +380,14 @@ class PrintedAnswersTest {
         assertThat(run.said()).contains("LC_ALL=C.UTF-8");
         assertThat(instance.requests()).isEmpty();
     }
+
+    /** Publishers choose these texts. A terminal obeys ESC and CSI, and a line break could forge an event. */
+    @Test
+    void anEventHasNoControlCharacters() {
+        instance.answers("GET /v1/topics/t/events?limit=1000", """
+                        {"events":[{"key":"a\\u001b[2J\\nb","data":"c\\u009b2J"}],"next":1}""")
+                .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}");
+
+        assertThat(instance.run("events", "t").said().strip()).contains("a [2J b", "c 2J");
+    }
 }

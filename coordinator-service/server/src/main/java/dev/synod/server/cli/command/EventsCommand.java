@@ -1,5 +1,6 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -90,7 +91,7 @@ public final class EventsCommand extends PrintingCommand {
 
     private void show(JsonNode events, PrintWriter out) {
         for (var event : events) {
-            out.println(isJson() ? event.toString() : line(event));
+            out.println(isJson() ? event.toString() : Terminal.printable(line(event)));
         }
         out.flush();
     }

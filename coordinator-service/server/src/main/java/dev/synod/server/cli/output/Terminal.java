@@ -65,7 +65,7 @@ public record Terminal(Optional<Integer> width, Palette palette) {
 
     /** The text without control characters: applications choose it, and a terminal would obey it. */
     public static String printable(String text) {
-        return text.replaceAll("\\p{Cntrl}", " ");
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     /** The text, in colour if the terminal has colours. */
