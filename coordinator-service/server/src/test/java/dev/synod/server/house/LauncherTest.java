@@ -213,7 +213,9 @@ class LauncherTest {
                 .content()
                 .as("a cache that was made without the optimizing compiler halves the speed of a node")
                 .contains(" server ")
-                .doesNotContain("TieredStopAtLevel");
+                .doesNotContain("TieredStopAtLevel")
+                .as("if the jar was moved after the training, each start looks for it once for each class")
+                .contains(" -jar " + jar + " ");
         assertThat(Files.readString(application.resolve("verbs.aot")).split(" , "))
                 .as("the trainee did not start, and a verb without a URL would go to the user's own node")
                 .allMatch(verb -> verb.contains(" --url="));
