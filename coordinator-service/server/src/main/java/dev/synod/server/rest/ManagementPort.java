@@ -8,6 +8,7 @@ import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfi
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextType;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -20,6 +21,11 @@ public class ManagementPort {
 
     private static final String HEADER_BYTES = "8192";
     private static final HeapLimits LIMITS = new HeapLimits(128, 64, 8, 8, 0, 0);
+
+    @Bean
+    static MessageSource messageSource() {
+        return new UntranslatedMessages();
+    }
 
     @Bean
     WebServerFactoryCustomizer<TomcatServletWebServerFactory> managementTomcat(JsonMapper mapper) {

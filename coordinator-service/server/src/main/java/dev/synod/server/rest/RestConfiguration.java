@@ -59,6 +59,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -114,6 +115,11 @@ import tools.jackson.databind.type.LogicalType;
     ApiSecurityConfiguration.class
 })
 public class RestConfiguration {
+
+    @Bean
+    static MessageSource messageSource() {
+        return new UntranslatedMessages();
+    }
 
     @Bean
     JsonMapperBuilderCustomizer jsonRules() {
