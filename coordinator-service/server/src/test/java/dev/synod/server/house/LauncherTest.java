@@ -39,6 +39,7 @@ class LauncherTest {
 
     @BeforeEach
     void copyTheLauncher() throws IOException {
+        checkout = checkout.toRealPath(); // as the launcher names it
         var root = Repository.here().root();
         Files.copy(root.resolve("synod"), checkout.resolve("synod"));
         Files.copy(root.resolve("pom.xml"), checkout.resolve("pom.xml"));
@@ -311,12 +312,34 @@ class LauncherTest {
     @Test
     void givesNoLaterJdkTheOptionThatOnlyAJdk25Has() throws IOException, InterruptedException {
         var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
-        var application = Files.createDirectories(checkout.resolve("coordinator-service/server/target/application"));
-        Files.writeString(application.resolve("options"), "-jar \"" + application + "/synod-server-0.1.0.jar\"");
+        preparedOptions();
 
         assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor");
         Files.writeString(tools.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
         assertThat(synod(jdk, "server").said()).contains("started ").doesNotContain("Tier2ProfileDelayFactor");
+    }
+
+    @Test
+    void findsItsCacheThroughALinkToItsFolder() throws IOException, InterruptedException {
+        var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
+        var options = preparedOptions();
+
+        checkout = Files.createSymbolicLink(tools.resolve("current"), checkout);
+
+        assertThat(synod(jdk, "server").said()).startsWith("started ").endsWith("@" + options + " server\n");
+    }
+
+    @Test
+    void namesTheRemedyIfAServerStartsWithoutItsCache() throws IOException, InterruptedException {
+        var run = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "server");
+
+        assertThat(run.said()).containsSubsequence("without its cache", "./synod prepare", "started ");
+    }
+
+    private Path preparedOptions() throws IOException {
+        var application = Files.createDirectories(checkout.resolve("coordinator-service/server/target/application"));
+        var options = "-jar \"" + application + "/synod-server-0.1.0.jar\"";
+        return Files.writeString(application.resolve("options"), options);
     }
 
     /** Elsewhere, the JVM would warn or not start. */
