@@ -85,7 +85,7 @@ public final class SnapshotCommand extends InstanceCommand {
     /** Writes a temporary file, syncs it and renames it, so that a failure does not damage an older backup. */
     static void write(Path named, byte[] snapshot) throws IOException {
         var file = Files.exists(named) ? named.toRealPath() : named; // a link stays a link
-        var beside = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        var beside = file.resolveSibling("synod-" + UUID.randomUUID() + ".part");
         try {
             try (var channel = FileChannel.open(beside, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 keepPermissions(file, beside);

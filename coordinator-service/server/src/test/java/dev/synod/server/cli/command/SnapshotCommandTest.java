@@ -45,6 +45,15 @@ class SnapshotCommandTest {
     }
 
     @Test
+    void aBackupMayHaveALongName(@TempDir Path backups) throws IOException {
+        var backup = backups.resolve("b".repeat(240));
+
+        SnapshotCommand.write(backup, new byte[] {2});
+
+        assertThat(backup).hasBinaryContent(new byte[] {2});
+    }
+
+    @Test
     void aLinkIsFollowed(@TempDir Path backups) throws IOException {
         var backup = Files.write(backups.resolve("backup"), new byte[] {1});
         var link = Files.createSymbolicLink(backups.resolve("link"), backup);
