@@ -2,10 +2,12 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
+import dev.synod.spring.aop.ElectionParticipation;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -26,7 +28,8 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
  * the data.
  *
  * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
- * before it hands the lead over. A yield or a call of {@link #stop()} does not.
+ * before it hands the lead over. A yield or a call of {@link #stop()} does not wait: running calls lose the lead, and
+ * {@code whenLost} says what happens to them.
  */
 public final class SynodLeaderInitiator
         implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {
@@ -70,7 +73,7 @@ public final class SynodLeaderInitiator
             yielding.incrementAndGet();
             try {
                 revoked();
-                candidacy.ifPresent(Elections.Candidacy::withdraw);
+                withdraw();
                 revokedIfOver();
             } finally {
                 yielding.decrementAndGet();
@@ -164,14 +167,14 @@ public final class SynodLeaderInitiator
     public void stop() {
         if (running.compareAndSet(true, false)) {
             revoked();
-            candidacy.ifPresent(Elections.Candidacy::withdraw);
+            withdraw();
         }
     }
 
     /** Called by the context. Leader-only methods of this election withdraw next, when their calls have ended. */
     @Override
     public void stop(Runnable stopped) {
-        if (!hasLeaderOnlyMethods()) {
+        if (leaderOnlyMethods().noneMatch(ElectionParticipation::stands)) {
             stop();
         } else if (running.compareAndSet(true, false)) {
             revoked();
@@ -179,11 +182,16 @@ public final class SynodLeaderInitiator
         stopped.run();
     }
 
-    private boolean hasLeaderOnlyMethods() {
+    private void withdraw() {
+        candidacy.ifPresent(Elections.Candidacy::withdraw);
+        leaderOnlyMethods().forEach(ElectionParticipation::onWithdrawn);
+    }
+
+    private Stream<ElectionParticipation> leaderOnlyMethods() {
         return beans.stream()
                 .flatMap(factory -> factory.getBeanProvider(SynodAdvisors.class).stream())
                 .flatMap(advisors -> advisors.elections().all().stream())
-                .anyMatch(election -> election.name().equals(role) && election.stands());
+                .filter(election -> election.name().equals(role));
     }
 
     @Override

@@ -158,6 +158,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         }
     }
 
+    /** Tells running calls that their lead is lost. Call this after another user of the candidacy has withdrawn it. */
+    public void onWithdrawn() {
+        ring(watch -> !watch.lease().isValid());
+    }
+
     /** Uses a thread for each call: a cancelled stage runs the application's dependent stages, which may be slow. */
     private DaemonThreads ring(Predicate<Watch> which) {
         var threads = new DaemonThreads();

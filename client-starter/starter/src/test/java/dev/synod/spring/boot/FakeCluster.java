@@ -135,6 +135,7 @@ final class FakeCluster implements Locks, Elections, Runs {
 
         @Override
         public void withdraw() {
+            lead.ifPresent(released -> ((FakeLease) released).lost = true); // a release runs no listeners
             lead = Optional.empty();
             story.add("withdrew from " + election);
         }

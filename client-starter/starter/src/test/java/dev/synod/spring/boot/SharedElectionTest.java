@@ -2,15 +2,20 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.client.LeaseLostException;
 import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.WhenLost;
 import dev.synod.spring.adapter.SynodLeaderInitiator;
 import dev.synod.spring.aop.SynodAdvisors;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.integration.leader.Context;
+import org.springframework.integration.leader.event.AbstractLeaderEvent;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
 /** A role of Spring Integration and {@code @LeaderOnly} methods with the same name have one candidacy. */
@@ -19,8 +24,11 @@ class SharedElectionTest {
 
     private final FakeCluster cluster = new FakeCluster();
 
-    private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(
-            cluster, "reports", event -> cluster.story.add(event instanceof OnGrantedEvent ? "granted" : "revoked"));
+    private final CompletableFuture<Context> role = new CompletableFuture<>();
+    private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(cluster, "reports", event -> {
+        role.complete(((AbstractLeaderEvent) event).getContext());
+        cluster.story.add(event instanceof OnGrantedEvent ? "granted" : "revoked");
+    });
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
@@ -63,9 +71,35 @@ class SharedElectionTest {
         });
     }
 
+    @Test
+    void aCallLosesItsLeadIfTheRoleYields() {
+        assertCancelledBy(() -> role.join().yield());
+    }
+
+    @Test
+    void aCallLosesItsLeadIfTheRoleIsStopped() {
+        assertCancelledBy(initiator::stop);
+    }
+
+    private void assertCancelledBy(Runnable withdrawal) {
+        application.withBean(Sender.class).run(context -> {
+            context.getBean(SynodAdvisors.class).elections().begin();
+            initiator.stand();
+            cluster.candidacyIn("reports").grant();
+            var work = new CompletableFuture<String>();
+            assertThat(context.getBean(Sender.class).send(work)).isNotDone();
+
+            withdrawal.run();
+
+            assertThat(work.handle((result, failure) -> failure))
+                    .succeedsWithin(Duration.ofSeconds(20))
+                    .isInstanceOf(LeaseLostException.class);
+        });
+    }
+
     static class Sender {
 
-        @LeaderOnly("reports")
+        @LeaderOnly(value = "reports", whenLost = WhenLost.CANCEL)
         public CompletableFuture<String> send(CompletableFuture<String> work) {
             return work;
         }
