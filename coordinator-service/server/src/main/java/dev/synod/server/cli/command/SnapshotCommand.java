@@ -4,6 +4,7 @@ import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -102,10 +104,22 @@ public final class SnapshotCommand extends InstanceCommand {
     private static void keepPermissions(Path old, Path replacement) throws IOException {
         var view = Files.getFileAttributeView(old, PosixFileAttributeView.class);
         if (view != null && Files.exists(old)) {
-            var permissions = view.readAttributes().permissions();
+            var attributes = view.readAttributes();
+            var permissions = attributes.permissions();
             if (!permissions.equals(Files.getPosixFilePermissions(replacement))) { // some file systems cannot set them
                 Files.setPosixFilePermissions(replacement, permissions);
             }
+            keepOwner(attributes, replacement);
+        }
+    }
+
+    private static void keepOwner(PosixFileAttributes old, Path replacement) throws IOException {
+        var view = Files.getFileAttributeView(replacement, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        try {
+            view.setGroup(old.group());
+            view.setOwner(old.owner());
+        } catch (FileSystemException notPermitted) {
+            // Only root can give a file away. A backup of another user is better than none.
         }
     }
 }

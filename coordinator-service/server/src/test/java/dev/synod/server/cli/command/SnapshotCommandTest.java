@@ -2,6 +2,7 @@ package dev.synod.server.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,19 @@ class SnapshotCommandTest {
         SnapshotCommand.write(backup, new byte[] {2});
 
         assertThat(Files.getPosixFilePermissions(backup)).isEqualTo(own);
+    }
+
+    /** Otherwise the old owner could not read it, and the old permissions would be those of another group. */
+    @Test
+    void aNewBackupHasTheOwnerAndGroupOfTheOldOne(@TempDir Path backups) throws IOException {
+        var backup = Files.createFile(backups.resolve("backup"));
+        assumeTrue(Files.getAttribute(backup, "unix:uid").equals(0), "only root can give a file away");
+        Files.setAttribute(backup, "unix:uid", 4711);
+        Files.setAttribute(backup, "unix:gid", 4712);
+
+        SnapshotCommand.write(backup, new byte[] {2});
+
+        assertThat(Files.readAttributes(backup, "unix:uid,gid")).containsEntry("uid", 4711).containsEntry("gid", 4712);
     }
 
     /** Another run may be writing it, or it may be another user's link. */
