@@ -390,4 +390,18 @@ class PrintedAnswersTest {
 
         assertThat(instance.run("events", "t").said().strip()).contains("a [2J b", "c 2J");
     }
+
+    /** A terminal may show all after U+202E backwards. In JSON, an escape stands for the same data. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\\u007F", "\\u009B", "\\u2028", "\\u202E", "\\u2067"})
+    void whatATerminalWouldObeyIsASpaceInTextAndAnEscapeInJson(String escape) {
+        var json = "{\"data\":\"a" + escape + "b\"}";
+        instance.answers("GET /v1/topics/t/events?limit=1000", "{\"events\":[" + json + "],\"next\":1}")
+                .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}")
+                .answers("GET /v1/elections/e", json);
+
+        assertThat(instance.run("events", "t").said()).contains("\"a b\"");
+        assertThat(instance.run("events", "t", "--output", "json").said().strip()).isEqualTo(json);
+        assertThat(instance.run("elections", "e", "--output", "json").said().strip()).isEqualTo(json);
+    }
 }

@@ -91,7 +91,7 @@ public final class EventsCommand extends PrintingCommand {
 
     private void show(JsonNode events, PrintWriter out) {
         for (var event : events) {
-            out.println(isJson() ? event.toString() : Terminal.printable(line(event)));
+            out.println(isJson() ? Terminal.printableJson(event) : Terminal.printable(line(event)));
         }
         out.flush();
     }

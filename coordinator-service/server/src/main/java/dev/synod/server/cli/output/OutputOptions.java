@@ -42,7 +42,7 @@ public final class OutputOptions {
     public void print(JsonNode json, Supplier<String> text) {
         var out = verb.commandLine().getOut();
         if (isJson()) {
-            out.println(json);
+            out.println(Terminal.printableJson(json));
         } else {
             out.print(text.get());
         }

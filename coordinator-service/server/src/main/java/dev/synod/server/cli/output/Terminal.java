@@ -2,6 +2,8 @@ package dev.synod.server.cli.output;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the output goes to.
@@ -19,6 +21,9 @@ public record Terminal(Optional<Integer> width, Palette palette) {
 
     /** A narrower one would show nothing but dots. */
     private static final int NARROWEST = 40;
+
+    /** Control characters, line separators, and what changes the direction of the text after it (Unicode, UAX #9). */
+    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]");
 
     /** Whether text has colours. */
     public enum Palette {
@@ -65,7 +70,13 @@ public record Terminal(Optional<Integer> width, Palette palette) {
 
     /** The text without control characters: applications choose it, and a terminal would obey it. */
     public static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", " ");
+        return CONTROLS.matcher(text).replaceAll(" ");
+    }
+
+    /** The same JSON in one line, with escapes for all control characters. */
+    public static String printableJson(JsonNode json) {
+        return CONTROLS.matcher(json.toString())
+                .replaceAll(control -> "\\\\u%04X".formatted(control.group().codePointAt(0)));
     }
 
     /** The text, in colour if the terminal has colours. */
