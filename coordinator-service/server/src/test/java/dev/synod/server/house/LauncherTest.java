@@ -229,6 +229,37 @@ class LauncherTest {
         assertThat(synod("status").said()).endsWith("-jar " + target.resolve(jar.getFileName()) + " status\n");
     }
 
+    @Test
+    void keepsTheOldCachesIfTheTrainingIsInterrupted() throws IOException, InterruptedException {
+        var options = preparedOptions();
+
+        var run = prepareWithTraining("kill $PPID");
+
+        assertThat(run.code()).isEqualTo(130);
+        assertThat(options).exists();
+        assertThat(options.getParent().getParent()).isDirectoryNotContaining("glob:**application.*");
+    }
+
+    @Test
+    void saysIfTheTrainingLeavesNoCache() throws IOException, InterruptedException {
+        var application = preparedOptions().getParent();
+
+        var run = prepareWithTraining("echo no room; exit 1");
+
+        assertThat(run.said()).contains("could not create the cache of classes", "logs are in " + application);
+        assertThat(application.resolve("log")).content().contains("no room");
+    }
+
+    private Run prepareWithTraining(String command) throws IOException, InterruptedException {
+        var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
+        tool("jdk/bin/java", """
+                #!/bin/sh
+                for last; do :; done
+                case "$*" in *" extract "*) touch "$last/synod-server-0.1.0.jar" ;; *" rehearse "*) %s ;; esac
+                """.formatted(command));
+        return synod(jdk, "prepare");
+    }
+
     /** A release: the launcher beside the extracted server, without sources. */
     @Test
     void preparesTheFirstStartOfAReleaseInEachPlace() throws IOException, InterruptedException {
@@ -351,6 +382,17 @@ class LauncherTest {
         var said = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "server").said();
 
         assertThat(said.contains("-XX:+UseTransparentHugePages")).as(said).isEqualTo(isOffered);
+    }
+
+    /** With another C library, the JVM would warn. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void trimsTheNativeHeapOnlyWithGlibc(int code, boolean trims) throws IOException, InterruptedException {
+        tool("getconf", "#!/bin/sh\nexit " + code + "\n");
+
+        var said = synod(Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments()), "server").said();
+
+        assertThat(said.contains("-XX:TrimNativeHeapInterval")).as(said).isEqualTo(trims);
     }
 
     @Test
