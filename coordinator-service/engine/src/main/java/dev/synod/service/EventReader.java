@@ -2,6 +2,7 @@ package dev.synod.service;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.Answer;
 import dev.synod.node.WatchKey;
 import dev.synod.service.EventSelection.Found;
@@ -34,25 +35,27 @@ final class EventReader {
             return node.overloaded();
         }
         try {
-            return switch (await(wanted.from(some.looked()), Duration.ofNanos(left), request)) {
-                case Waited.Answered<Answer<Optional<Found>>>(var answer) -> node.result(
-                        answer,
-                        request,
-                        (news, position) -> news.map(found -> result(found, position))
-                                .orElseGet(() -> result(look(wanted, Consistency.LOCAL, request), request)));
-                case Waited.ClientGone<Answer<Optional<Found>>> gone ->
-                        result(look(wanted, Consistency.LOCAL, request), request);
-                case Waited.Closing<Answer<Optional<Found>>> closing ->
-                        result(look(wanted, Consistency.LOCAL, request), request);
-            };
+            var watch = new Watch(wanted.from(some.looked()));
+            if (await(watch, Duration.ofNanos(left), request) instanceof Waited.Answered(var answer)) {
+                return node.result(answer, request, (news, position) -> news.filter(Found.Some.class::isInstance)
+                        .map(found -> result(found, position))
+                        .orElseGet(() -> readRest(wanted, watch, request)));
+            }
+            return readRest(wanted, watch, request);
         } finally {
             request.waiter().leave();
         }
     }
 
+    /** Reads what the watch has not seen. If nothing matches, {@code next} must be the reader's {@code after}. */
+    private Result<EventBatch> readRest(EventSelection wanted, Watch watch, RequestContext request) {
+        return result(look(watch.unseen, Consistency.LOCAL, request), request).map(batch ->
+                batch.events().isEmpty() ? new EventBatch(batch.events(), wanted.after().orElse(batch.next())) : batch);
+    }
+
     /** Waits for the next events of a stream, as {@link EventService#next} describes. */
     Waited<Optional<EventBatch>> next(EventSelection wanted, Duration within, RequestContext request) {
-        return switch (await(wanted, within, request)) {
+        return switch (await(new Watch(wanted), within, request)) {
             case Waited.Answered<Answer<Optional<Found>>>(Answer.Done<Optional<Found>> done) -> {
                 if (done.value().isEmpty()) {
                     yield new Waited.Answered<>(Optional.empty());
@@ -69,9 +72,9 @@ final class EventReader {
         };
     }
 
-    private Waited<Answer<Optional<Found>>> await(EventSelection wanted, Duration within, RequestContext request) {
+    private Waited<Answer<Optional<Found>>> await(Watch watch, Duration within, RequestContext request) {
         var limit = request.waiter().limit(within);
-        return request.waiter().await(node.await(new WatchKey.OfTopic(wanted.topic()), wanted::news, limit));
+        return request.waiter().await(node.await(new WatchKey.OfTopic(watch.unseen.topic()), watch::news, limit));
     }
 
     Answer<Found> look(EventSelection wanted, Consistency consistency, RequestContext request) {
@@ -112,5 +115,28 @@ final class EventReader {
             case Found.ImpossibleContext(var why) ->
                     new Result.Failed<>(Problems.invalid(CausalContext.HEADER, why), position);
         };
+    }
+
+    /**
+     * Moves past the events that do not match while a reader waits. So the node's loop filters each event only once,
+     * and the topic may trim it afterwards.
+     */
+    private static final class Watch {
+        /** Only the node's loop changes it. */
+        private volatile EventSelection unseen;
+
+        Watch(EventSelection wanted) {
+            unseen = wanted;
+        }
+
+        /** Returns the new events, or why they cannot be read; empty while there are none. */
+        Optional<Found> news(CoordinationState state) {
+            Found found = unseen.in(state);
+            if (found instanceof Found.Some some && some.events().isEmpty()) {
+                unseen = unseen.from(some.looked());
+                return Optional.empty();
+            }
+            return Optional.of(found);
+        }
     }
 }

@@ -64,7 +64,7 @@ record EventSelection(
             return new Found.Trimmed(kept.first());
         }
         List<StampedEvent> events = events(state, start);
-        long looked = events.isEmpty() ? start : events.get(events.size() - 1).sequence();
+        long looked = events.isEmpty() ? Math.max(start, kept.last()) : events.get(events.size() - 1).sequence();
         return new Found.Some(events, start, looked, state.known(known, events));
     }
 
@@ -116,11 +116,5 @@ record EventSelection(
     /** Returns a copy that selects only events that happened before the event with this stamp. */
     EventSelection before(CausalStamp stamp) {
         return new EventSelection(topic, after, limit, filter.before(stamp), known);
-    }
-
-    /** Returns the new events, or why they cannot be read; empty while there are none. */
-    Optional<Found> news(CoordinationState state) {
-        Found found = in(state);
-        return found instanceof Found.Some some && some.events().isEmpty() ? Optional.empty() : Optional.of(found);
     }
 }

@@ -1,0 +1,126 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.clock.CausalContext;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
+import dev.synod.service.EventBatch;
+import dev.synod.service.EventJson;
+import dev.synod.service.EventService;
+import dev.synod.service.EventsRequest;
+import dev.synod.service.NodeClient;
+import dev.synod.service.RequestContext;
+import dev.synod.service.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A client waits for an event with its key, while a full topic trims the events that did not match. */
+class FilteredPollTest {
+
+    private final Table table = new Table(1);
+    private final SessionId session = table.openSession();
+
+    @BeforeEach
+    void fillTheTopic() {
+        submit(new Command.KeepEvents(3, 1 << 20));
+        publish("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = {"0", "3"})
+    void getsTheEventHoweverManyOthersCameBefore(@Nullable String after) {
+        var page = page(poll(after, () -> {
+            publishSixOthers();
+            publish("a", "mine", "b");
+        }));
+
+        assertThat(page.events()).extracting(StampedEvent::sequence).containsExactly(11L);
+        assertThat(page.next()).isEqualTo(11);
+    }
+
+    @Test
+    void endsWithItsOwnStartAsNextIfNothingMatched() {
+        assertThat(page(poll("2", this::publishSixOthers))).isEqualTo(new EventBatch(List.of(), 2));
+    }
+
+    @Test
+    void endsWithTheNewestSequenceIfItNamedNoStart() {
+        assertThat(page(poll(null, this::publishSixOthers))).isEqualTo(new EventBatch(List.of(), 9));
+    }
+
+    @Test
+    void getsNoEventBeforeAStartThatTheTopicHasNotReached() {
+        var page = page(poll("5", () -> Stream.of("mine", "mine", "mine").forEach(this::publish)));
+
+        assertThat(page.events()).extracting(StampedEvent::sequence).containsExactly(6L);
+    }
+
+    @Test
+    void failsIfAnEventWasTrimmedBeforeItCouldBeSeen() {
+        var result = poll("3", () -> publish("mine", "a", "b", "c"));
+
+        assertThat(result).isInstanceOfSatisfying(
+                Result.Failed.class, failed -> assertThat(failed.problem().status()).isEqualTo(410));
+    }
+
+    private Result<EventBatch> poll(@Nullable String after, Runnable meanwhile) {
+        Optional<String> any = Optional.empty();
+        var wanted = new EventsRequest(
+                Optional.ofNullable(after), any, Optional.of("1s"), any, Optional.of("mine"), any, any, any, any);
+        return new EventService(new NodeClient(table.president()), new UnusedJson(), Optional.empty())
+                .read("orders", wanted, new RequestContext(CausalContext.EMPTY, new TableWaiter(table, meanwhile)));
+    }
+
+    private static EventBatch page(Result<EventBatch> result) {
+        assertThat(result).isInstanceOf(Result.Ok.class);
+        return ((Result.Ok<EventBatch>) result).body();
+    }
+
+    private void publishSixOthers() {
+        publish("a", "b", "c");
+        publish("a", "b", "c");
+    }
+
+    private void publish(String... keys) {
+        var drafts = Stream.of(keys)
+                .map(key -> new EventDraft("placed", Optional.of(key), EventContent.Json.of("{}"), List.of()))
+                .toList();
+        submit(new Command.Publish(session, new TopicName("orders"), drafts, Optional.empty()));
+    }
+
+    private void submit(Command command) {
+        var answer = table.president().submit(command, Duration.ofSeconds(5));
+        assertThat(table.wait(answer)).isInstanceOf(Answer.Done.class);
+    }
+
+    private static final class UnusedJson implements EventJson {
+        @Override
+        public byte[] write(@Nullable Object data) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Object read(byte[] json) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Object show(Object data) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
