@@ -138,7 +138,7 @@ public final class FenceGuard {
                 row.raise();
                 LockedRow.note(dataSource, name);
             }
-            var lastCheck = new BeforeCommit(name, fencingToken, row.isolation());
+            var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
             if (ListenerPhase.hasCommitBegun()) {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
@@ -188,26 +188,17 @@ public final class FenceGuard {
 
     /**
      * Checks the token just before the commit, after other synchronizations, which may still write. The check locks the
-     * row, so it also covers what is flushed later.
+     * row, so it also covers what is flushed later. Spring keeps only one of equal checks.
      */
-    private final class BeforeCommit implements TransactionSynchronization {
-
-        private final String name;
-        private final long fencingToken;
-        private final int isolation;
-
-        private BeforeCommit(String name, long fencingToken, int isolation) {
-            this.name = name;
-            this.fencingToken = fencingToken;
-            this.isolation = isolation;
-        }
+    private record BeforeCommit(FenceGuard guard, String name, long fencingToken, int isolation)
+            implements TransactionSynchronization {
 
         @Override
         public void beforeCommit(boolean readOnly) {
             // A read-only transaction needs no check, and must not lock rows.
             if (!readOnly) {
-                inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
-                LockedRow.noteCheck(dataSource, name, fencingToken);
+                guard.inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
+                LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }
         }
     }

@@ -95,7 +95,7 @@ public final class LockUse implements HeldLock {
         if (!TransactionEnd.isPending()) {
             release();
         } else if (isClosed.compareAndSet(false, true)) {
-            thread.remove(this);
+            thread.removeLastOccurrence(this);
             var kept = new LockUse(name, hold, true);
             TransactionEnd.afterCompletion(status -> kept.release());
         }

@@ -127,7 +127,8 @@ public final class TransactionalLocks implements Locks {
         var missing = new TreeSet<>(names);
         boolean isTaken = false;
         try {
-            for (var own : LockUse.ofThread()) {
+            for (var uses = LockUse.ofThread().iterator(); !missing.isEmpty() && uses.hasNext(); ) {
+                var own = uses.next();
                 var hold = own.hold();
                 if (!own.isShareable() || !hold.hasAny(cluster, missing)) {
                     continue;

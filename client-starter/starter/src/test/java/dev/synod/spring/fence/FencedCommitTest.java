@@ -89,6 +89,20 @@ class FencedCommitTest {
     }
 
     @Test
+    void aTransactionHasOneLastCheckForEachName() {
+        postgres.run(application -> {
+            var guard = application.getBean(FenceGuard.class);
+            var names = List.of(name, name + "-2", name, name + "-2", name);
+            names.forEach(each -> guard.raise(each, 7));
+
+            application.getBean(TransactionTemplate.class).executeWithoutResult(batch -> {
+                names.forEach(each -> guard.guard(each, 7));
+                assertThat(TransactionSynchronizationManager.getSynchronizations()).hasSize(2);
+            });
+        });
+    }
+
+    @Test
     void aReadOnlyTransactionLocksNoRow() {
         postgres.run(application -> {
             application.getBean(TransactionTemplate.class).setReadOnly(true);

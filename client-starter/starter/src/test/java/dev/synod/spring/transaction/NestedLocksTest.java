@@ -74,6 +74,22 @@ class NestedLocksTest {
         });
     }
 
+    /** Each use once looked at all uses before it. */
+    @Test
+    @Timeout(30)
+    void aBatchInOneTransactionMayTakeItsLockForEachRow() {
+        with((ledger, locks, transaction) -> {
+            transaction.executeWithoutResult(batch -> {
+                for (int row = 0; row < 200_000 && !Thread.currentThread().isInterrupted(); row++) {
+                    locks.acquire("ledger", Duration.ZERO).close();
+                }
+            });
+
+            assertThat(cluster.granted()).isEqualTo(1);
+            assertThat(cluster.isAnyHeld()).isFalse();
+        });
+    }
+
     @Test
     void aSecondCallInTheSameTransactionReusesTheHold() {
         with((ledger, locks, transaction) -> {
