@@ -183,8 +183,8 @@ public final class SynodLeaderInitiator
     }
 
     private void withdraw() {
-        candidacy.ifPresent(Elections.Candidacy::withdraw);
-        leaderOnlyMethods().forEach(ElectionParticipation::onWithdrawn);
+        candidacy.ifPresent(mine ->
+                leaderOnlyMethods().findAny().ifPresentOrElse(methods -> methods.withdraw(mine), mine::withdraw));
     }
 
     private Stream<ElectionParticipation> leaderOnlyMethods() {

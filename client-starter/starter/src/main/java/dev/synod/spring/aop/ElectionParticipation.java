@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,8 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Null before the context has started, and after it began to stop. */
     private volatile @Nullable FirstAnswer first;
 
-    /** From the hand-over until the next start. The lead is valid a little longer. */
-    private volatile boolean isHandedOver;
+    /** How many withdrawals have begun and not ended. The lead may still be valid meanwhile. */
+    private final AtomicInteger withdrawals = new AtomicInteger();
 
     private volatile boolean wasStarted;
     private final AtomicBoolean isTooEarly = new AtomicBoolean();
@@ -104,7 +105,6 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     synchronized void begin() {
         var before = open;
-        isHandedOver = false;
         if (candidacy == null) {
             var entered = elections.get().stand(election);
             entered.onGranted(lead -> lead.onLost(() -> lost(lead)));
@@ -147,20 +147,24 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Tells the calls that still run that their lead is lost, and leaves the election. Waits for Synod's answer. */
     @Override
     public void handOver() {
-        isHandedOver = true;
-        ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
         Candidacy last;
         synchronized (this) {
             last = candidacy;
         }
         if (last != null) {
-            last.withdraw();
+            withdraw(last);
         }
     }
 
-    /** Tells running calls that their lead is lost. Call this after another user of the candidacy has withdrawn it. */
-    public void onWithdrawn() {
-        ring(watch -> !watch.lease().isValid());
+    /** As {@link #handOver}, for another user of the same candidacy, which may stand again later. */
+    public void withdraw(Candidacy shared) {
+        withdrawals.incrementAndGet();
+        try {
+            ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
+            shared.withdraw();
+        } finally {
+            withdrawals.decrementAndGet();
+        }
     }
 
     /** Uses a thread for each call: a cancelled stage runs the application's dependent stages, which may be slow. */
@@ -221,7 +225,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public Runnable onLost(Lease lease, Runnable action) {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
-        if (isHandedOver || !lease.isValid()) {
+        if (withdrawals.get() > 0 || !lease.isValid()) {
             watch.ring();
         }
         return () -> {

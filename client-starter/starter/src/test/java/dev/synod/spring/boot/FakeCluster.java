@@ -90,6 +90,7 @@ final class FakeCluster implements Locks, Elections, Runs {
         private final String election;
         private final List<Consumer<Leadership>> listeners = new ArrayList<>();
         private Optional<Leadership> lead = Optional.empty();
+        volatile Runnable beforeWithdrawal = () -> {};
 
         FakeCandidacy(String election) {
             this.election = election;
@@ -135,6 +136,7 @@ final class FakeCluster implements Locks, Elections, Runs {
 
         @Override
         public void withdraw() {
+            beforeWithdrawal.run();
             lead.ifPresent(released -> ((FakeLease) released).lost = true); // a release runs no listeners
             lead = Optional.empty();
             story.add("withdrew from " + election);

@@ -88,12 +88,14 @@ class SharedElectionTest {
             cluster.candidacyIn("reports").grant();
             var work = new CompletableFuture<String>();
             assertThat(context.getBean(Sender.class).send(work)).isNotDone();
+            var told = work.handle((result, failure) -> failure);
+            // The successor may lead long before the answer to a withdrawal is back.
+            cluster.candidacyIn("reports").beforeWithdrawal =
+                    () -> assertThat(told).succeedsWithin(Duration.ofSeconds(10));
 
             withdrawal.run();
 
-            assertThat(work.handle((result, failure) -> failure))
-                    .succeedsWithin(Duration.ofSeconds(20))
-                    .isInstanceOf(LeaseLostException.class);
+            assertThat(told).isCompletedWithValueMatching(LeaseLostException.class::isInstance);
         });
     }
 
