@@ -6,6 +6,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
+import dev.synod.client.TopicBounds;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,9 @@ public final class AbandonedRuns {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
     private static final Duration OLD = Duration.ofHours(1);
     private static final int AT_ONCE = 4;
+
+    /** How many earlier events a process reads when it starts. An archive may have those of years. */
+    private static final int LOOK_BACK = 10_000;
 
     private final SynodAdvisors advice;
     private final Supplier<Events> events;
@@ -134,6 +138,10 @@ public final class AbandonedRuns {
         public void run() {
             on(Thread.currentThread());
             try {
+                if (sequence == 0) {
+                    long last = new TopicBounds(events.get(), TOPIC).latest(() -> reading == this);
+                    sequence = Math.max(0, last - LOOK_BACK);
+                }
                 while (reading == this) {
                     sequence = readAfter(sequence, unclaimed, backoff);
                 }
@@ -190,10 +198,7 @@ public final class AbandonedRuns {
                 read = event.sequence();
             }
         } catch (SynodException.Refused refused) {
-            if (refused.type() == ProblemType.TRIMMED) {
-                return oldestKept(refused, sequence);
-            }
-            throw refused;
+            return Math.max(sequence, TopicBounds.firstKept(refused) - 1);
         }
         unclaimed.removeIf(run -> !isRecent(run.guard(), run.firing()));
         boolean isDue = backoff.isDue();
@@ -204,12 +209,6 @@ public final class AbandonedRuns {
             }
         }
         return read;
-    }
-
-    private static long oldestKept(SynodException.Refused trimmed, long sequence) {
-        return trimmed.problem().fields().get("firstSequence") instanceof Number first
-                ? Math.max(sequence, first.longValue() - 1)
-                : sequence + 1;
     }
 
     private void note(Event event, Set<Unclaimed> unclaimed) {

@@ -5,6 +5,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Leadership;
 import dev.synod.client.SynodException;
+import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
 import java.time.Duration;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -57,6 +58,13 @@ class TakeOversTest {
             assertThat(cluster.story).containsExactly("claimed nightly", "succeeded nightly");
             assertThat(cluster.runs).containsOnlyKeys(now);
         });
+    }
+
+    @Test
+    void aStartDoesNotReadAllRunsThatAnArchiveHas() {
+        told.archived = 5_000_000;
+
+        with(() -> assertThat(told.firstPoll).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(4_990_000L));
     }
 
     @Test
@@ -208,6 +216,8 @@ class TakeOversTest {
     private static final class Told implements Events {
 
         private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+        private final CompletableFuture<Long> firstPoll = new CompletableFuture<>();
+        private long archived;
         private long sequence;
         private volatile boolean isForbidden;
 
@@ -216,8 +226,11 @@ class TakeOversTest {
         }
 
         void add(String type, String job, Instant firing, int attempt) {
-            sequence++;
-            events.add(new Event(
+            events.add(event(++sequence, type, job, firing, attempt));
+        }
+
+        private static Event event(long sequence, String type, String job, Instant firing, int attempt) {
+            return new Event(
                     "synod:" + sequence,
                     "synod.runs",
                     sequence,
@@ -227,7 +240,7 @@ class TakeOversTest {
                     sequence,
                     List.of(),
                     new CausalStamp("synod", new LamportClock(1), VectorClock.EMPTY.tick("synod")),
-                    firing));
+                    firing);
         }
 
         @Override
@@ -241,6 +254,10 @@ class TakeOversTest {
                 var type = ProblemType.FORBIDDEN;
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
             }
+            if (wait.isZero()) {
+                return after < archived ? List.of(event(after + 1, "run.finished", "old", Instant.MIN, 1)) : List.of();
+            }
+            firstPoll.complete(after);
             try {
                 return Optional.ofNullable(events.poll(50, TimeUnit.MILLISECONDS)).stream()
                         .toList();

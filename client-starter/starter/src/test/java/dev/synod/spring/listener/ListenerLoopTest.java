@@ -9,6 +9,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.Leadership;
 import dev.synod.client.MachineTimers;
+import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
 import java.time.Duration;

@@ -1,18 +1,16 @@
-package dev.synod.spring.listener;
+package dev.synod.client;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
-import dev.synod.client.Events;
-import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Finds out where a topic begins and ends, by reading it without waiting. */
-record TopicBounds(Events events, String topic) {
+public record TopicBounds(Events events, String topic) {
 
     /** The sequence before the first event that is kept. */
-    long earliest() {
+    public long earliest() {
         try {
             after(0);
             return 0;
@@ -21,19 +19,37 @@ record TopicBounds(Events events, String topic) {
         }
     }
 
-    /** The sequence of the last event; an earlier one if {@code goesOn} turns false meanwhile. */
-    long latest(BooleanSupplier goesOn) {
-        long last = earliest();
-        var some = after(last);
-        while (!some.isEmpty() && goesOn.getAsBoolean()) {
-            last = some.get(some.size() - 1).sequence();
-            some = after(last);
+    /**
+     * The sequence that the last event had at some time during this call; an earlier one if {@code goesOn} turns false
+     * meanwhile. It is an exponential search, so a topic of millions of events takes some 40 requests.
+     */
+    public long latest(BooleanSupplier goesOn) {
+        long atLeast = 0;
+        long atMost = Long.MAX_VALUE;
+        while (atLeast < atMost && goesOn.getAsBoolean()) {
+            long guess = atLeast + Math.min(atLeast, (atMost - atLeast) / 2);
+            long reached = endOfPageAfter(guess);
+            if (reached > guess) {
+                atLeast = reached;
+            } else {
+                atMost = guess;
+            }
         }
-        return last;
+        return Math.min(atLeast, atMost);
+    }
+
+    /** A later sequence that the topic has reached; the same one if there is none. */
+    private long endOfPageAfter(long sequence) {
+        try {
+            var page = after(sequence);
+            return page.isEmpty() ? sequence : page.get(page.size() - 1).sequence();
+        } catch (SynodException.Refused refused) {
+            return Math.max(sequence + 1, firstKept(refused) - 1);
+        }
     }
 
     /** Whether the topic has reached this sequence, also if the event has been deleted since. */
-    boolean hasReached(long sequence) {
+    public boolean hasReached(long sequence) {
         try {
             // In this order, because only the archive may have the event itself, and it may be down.
             return sequence == 0 || !after(sequence).isEmpty() || !after(sequence - 1).isEmpty();
@@ -46,7 +62,7 @@ record TopicBounds(Events events, String topic) {
     }
 
     /** The first event that is kept, if the refusal says that earlier ones are deleted. Throws any other refusal. */
-    static long firstKept(SynodException.Refused refused) {
+    public static long firstKept(SynodException.Refused refused) {
         if (refused.type() == ProblemType.TRIMMED
                 && refused.problem().fields().get("firstSequence") instanceof Number first) {
             return first.longValue();

@@ -1,0 +1,79 @@
+package dev.synod.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
+import dev.synod.api.clock.CausalStamp;
+import dev.synod.api.clock.LamportClock;
+import dev.synod.api.clock.VectorClock;
+import dev.synod.api.event.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Is the end of a topic found with few requests, however long and busy the topic is? */
+class TopicBoundsTest {
+
+    @Test
+    void findsTheEndOfEachShortTopic() {
+        for (int last = 0; last < 40; last++) {
+            for (int kept = 0; kept <= last; kept++) {
+                assertThat(new Topic(last, kept, 0).latest()).as("%d kept", kept).isEqualTo(last);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000000, 10000000, 0", "10000000, 10000, 0", "20, 1000, 1", "50000, 10000, 300"})
+    void findsASequenceThatWasTheLastDuringTheSearch(long last, long kept, long growth) {
+        var topic = new Topic(last, kept, growth);
+
+        assertThat(topic.latest()).isBetween(last, topic.last);
+    }
+
+    /** Has three events on each page, and gets {@code growth} new ones before each request. */
+    private static final class Topic implements Events {
+
+        private final long kept;
+        private final long growth;
+        private long last;
+        private int requests;
+
+        Topic(long last, long kept, long growth) {
+            this.last = last;
+            this.kept = kept;
+            this.growth = growth;
+        }
+
+        long latest() {
+            return new TopicBounds(this, "orders").latest(() -> true);
+        }
+
+        @Override
+        public Event publish(String topic, Publication publication) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Event> after(String topic, long sequence, Duration wait) {
+            assertThat(++requests).as("requests").isLessThan(50);
+            last += growth;
+            if (sequence < last - kept) {
+                var problem = Problem.of(ProblemType.TRIMMED, "gone", Map.of("firstSequence", last - kept + 1));
+                throw new SynodException.Refused(ProblemType.TRIMMED, problem);
+            }
+            var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
+            return LongStream.rangeClosed(sequence + 1, Math.min(last, sequence + 3))
+                    .mapToObj(at ->
+                            new Event("app:1", topic, at, "a", Optional.empty(), 7, 1, List.of(), stamp, Instant.MIN))
+                    .toList();
+        }
+    }
+}
