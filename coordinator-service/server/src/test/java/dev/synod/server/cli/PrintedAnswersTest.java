@@ -391,6 +391,20 @@ class PrintedAnswersTest {
         assertThat(instance.run("events", "t").said().strip()).contains("a [2J b", "c 2J");
     }
 
+    /** With the server's filter, it would stay at the last match, until a busy topic has trimmed the next event. */
+    @Test
+    void followingARareKeyMovesPastTheOtherEvents() {
+        instance.answers("GET /v1/topics/t/events?limit=1000", """
+                        {"events":[{"type":"a","key":"k"},{"type":"b","key":"k"},{"type":"a"}],"next":3}""")
+                .answers("GET /v1/topics/t/events?limit=1000&after=3&wait=30s", "{}"); // ends the verb
+
+        var run = instance.run("events", "t", "--type=a", "--key=k", "--follow", "--output=json");
+
+        assertThat(run.said().lines().filter(line -> line.startsWith("{")))
+                .containsExactly("{\"type\":\"a\",\"key\":\"k\"}");
+        assertThat(run.said()).contains("after 3");
+    }
+
     /** A terminal may show all after U+202E backwards. In JSON, an escape stands for the same data. */
     @ParameterizedTest
     @ValueSource(strings = {"\\u007F", "\\u009B", "\\u2028", "\\u202E", "\\u2067"})

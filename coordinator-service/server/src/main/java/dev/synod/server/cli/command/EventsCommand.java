@@ -81,9 +81,10 @@ public final class EventsCommand extends PrintingCommand {
     private String path() {
         var path = new StringBuilder("/v1/topics/" + encoded(topic) + "/events?limit=1000");
         after.ifPresent(sequence -> path.append("&after=").append(sequence));
-        type.ifPresent(wanted -> path.append("&type=").append(encoded(wanted)));
-        key.ifPresent(wanted -> path.append("&key=").append(encoded(wanted)));
-        if (follow && after.isPresent()) {
+        if (!follow) {
+            type.ifPresent(wanted -> path.append("&type=").append(encoded(wanted)));
+            key.ifPresent(wanted -> path.append("&key=").append(encoded(wanted)));
+        } else if (after.isPresent()) {
             path.append("&wait=").append(POLL.toSeconds()).append('s');
         }
         return path.toString();
@@ -91,9 +92,16 @@ public final class EventsCommand extends PrintingCommand {
 
     private void show(JsonNode events, PrintWriter out) {
         for (var event : events) {
-            out.println(isJson() ? Terminal.printableJson(event) : Terminal.printable(line(event)));
+            // The server's filter does not move on after the last match, so on a busy topic --follow would get 410.
+            if (!follow || (matches(type, event.path("type")) && matches(key, event.path("key")))) {
+                out.println(isJson() ? Terminal.printableJson(event) : Terminal.printable(line(event)));
+            }
         }
         out.flush();
+    }
+
+    private static boolean matches(Optional<String> wanted, JsonNode field) {
+        return wanted.isEmpty() || wanted.equals(field.stringValueOpt());
     }
 
     static String line(JsonNode event) {
