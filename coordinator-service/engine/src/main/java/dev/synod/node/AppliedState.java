@@ -121,8 +121,8 @@ final class AppliedState {
             Function<CoordinationState, Optional<T>> query,
             CompletableFuture<Answer<Optional<T>>> answer) {
         var watch = new WatchList.Watch(key, () -> {
-            if (!answer.isDone() && query.apply(state).isPresent()) {
-                answer(query, answer);
+            if (!answer.isDone()) {
+                query.apply(state).ifPresent(found -> answer.complete(answerOf(Optional.of(found))));
             }
             return answer.isDone();
         });

@@ -168,7 +168,7 @@ public final class ApiMapper {
     }
 
     /** Returns the token of a hold; empty while it waits. */
-    public static Optional<FencingToken> token(HoldView hold) {
+    private static Optional<FencingToken> token(HoldView hold) {
         return held(hold.state()).map(HoldView.State.Held::token);
     }
 

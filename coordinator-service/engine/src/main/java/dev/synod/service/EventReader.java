@@ -131,12 +131,12 @@ final class EventReader {
 
         /** Returns the new events, or why they cannot be read; empty while there are none. */
         Optional<Found> news(CoordinationState state) {
-            Found found = unseen.in(state);
+            Found found = unseen.scan(state);
             if (found instanceof Found.Some some && some.events().isEmpty()) {
                 unseen = unseen.from(some.looked());
                 return Optional.empty();
             }
-            return Optional.of(found);
+            return Optional.of(unseen.withContext(found, state));
         }
     }
 }

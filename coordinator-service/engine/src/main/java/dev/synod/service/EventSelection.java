@@ -58,6 +58,18 @@ record EventSelection(
     }
 
     Found in(CoordinationState state) {
+        return withContext(scan(state), state);
+    }
+
+    /** Completes what {@link #scan} has found. */
+    Found withContext(Found found, CoordinationState state) {
+        return found instanceof Found.Some some
+                ? new Found.Some(some.events(), some.after(), some.looked(), state.known(known, some.events()))
+                : found;
+    }
+
+    /** As {@link #in}, but leaves the reader's context as it is, since that may take longer than the scan. */
+    Found scan(CoordinationState state) {
         TopicView kept = state.topics().seen(topic);
         long start = after.orElse(kept.first() - 1);
         if (start < kept.first() - 1) {
@@ -65,7 +77,7 @@ record EventSelection(
         }
         List<StampedEvent> events = events(state, start);
         long looked = events.isEmpty() ? Math.max(start, kept.last()) : events.get(events.size() - 1).sequence();
-        return new Found.Some(events, start, looked, state.known(known, events));
+        return new Found.Some(events, start, looked, known);
     }
 
     /** Appends the events that the state stores to a page from the archive. */
@@ -74,7 +86,7 @@ record EventSelection(
         long looked = old.through();
         if (events.size() < limit) {
             Found newer = new EventSelection(topic, Optional.of(looked), limit - events.size(), filter, known)
-                    .in(state);
+                    .scan(state);
             if (newer instanceof Found.Some some) {
                 events.addAll(some.events());
                 looked = some.looked();

@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -315,14 +314,6 @@ public final class LockService {
     public Deferred<Result<Lock>> lock(String lock, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("lock", lock, LockName::new);
-        return show(name, fields, (seen, position) -> new Result.Ok<>(ApiMapper.lock(seen), position), request);
-    }
-
-    private <T> Deferred<Result<T>> show(
-            Optional<LockName> name,
-            RequestValidation fields,
-            BiFunction<LockView, Position, Result<T>> body,
-            RequestContext request) {
         var consistency = request.consistency(fields);
         fields.check();
         return node.read(
@@ -330,7 +321,8 @@ public final class LockService {
                         state -> state.lock(name.orElseThrow()),
                         seen -> seen.holders().size() + seen.waiting().size() <= NodeClient.FEW,
                         request)
-                .map(answer -> node.result(answer, request, body));
+                .map(answer ->
+                        node.result(answer, request, (seen, at) -> new Result.Ok<>(ApiMapper.lock(seen), at)));
     }
 
     /** Checks that a fencing token is that of a current holder. */
@@ -338,11 +330,17 @@ public final class LockService {
         var fields = new RequestValidation();
         var name = fields.read("lock", lock, LockName::new);
         var token = fields.requiredToken(fencingToken);
-        return show(name, fields, (seen, position) -> check(seen, token.orElseThrow(), position), request);
+        var consistency = request.consistency(fields);
+        fields.check();
+        return node.read(
+                        consistency,
+                        state -> state.tokensOfHolders(name.orElseThrow()),
+                        tokens -> tokens.size() <= NodeClient.FEW,
+                        request)
+                .map(answer -> node.result(answer, request, (tokens, at) -> check(tokens, token.orElseThrow(), at)));
     }
 
-    private static Result<Result.Done> check(LockView lock, FencingToken token, Position position) {
-        var tokens = lock.holders().stream().flatMap(hold -> ApiMapper.token(hold).stream()).toList();
+    private static Result<Result.Done> check(List<FencingToken> tokens, FencingToken token, Position position) {
         return tokens.contains(token)
                 ? Result.done(position)
                 : new Result.Failed<>(Problems.staleToken(tokens.stream().max(FencingToken::compareTo)), position);

@@ -1,8 +1,8 @@
 package dev.synod.node;
 
+import static dev.synod.api.clock.CausalContext.EMPTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
@@ -78,11 +78,16 @@ class FilteredPollTest {
     }
 
     private Result<EventBatch> poll(@Nullable String after, Runnable meanwhile) {
+        return poll(table.president(), after, new RequestContext(EMPTY, new TableWaiter(table, meanwhile)));
+    }
+
+    /** Waits up to a second for the key "mine" in the topic "orders". */
+    static Result<EventBatch> poll(Node node, @Nullable String after, RequestContext request) {
         Optional<String> any = Optional.empty();
         var wanted = new EventsRequest(
                 Optional.ofNullable(after), any, Optional.of("1s"), any, Optional.of("mine"), any, any, any, any);
-        return new EventService(new NodeClient(table.president()), new UnusedJson(), Optional.empty())
-                .read("orders", wanted, new RequestContext(CausalContext.EMPTY, new TableWaiter(table, meanwhile)));
+        return new EventService(new NodeClient(node), new UnusedJson(), Optional.empty())
+                .read("orders", wanted, request);
     }
 
     private static EventBatch page(Result<EventBatch> result) {

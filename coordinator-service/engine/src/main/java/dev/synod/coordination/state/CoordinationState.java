@@ -27,6 +27,7 @@ import dev.synod.coordination.event.CursorTable;
 import dev.synod.coordination.event.ProcessTable;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.ElectionName;
+import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
@@ -265,6 +266,10 @@ public final class CoordinationState {
         return locks.findOrNew(name).seen();
     }
 
+    public List<FencingToken> tokensOfHolders(LockName name) {
+        return locks.findOrNew(name).holders().stream().map(holder -> holder.state().token()).toList();
+    }
+
     /** Returns whether holds wait for the lock, and the lock has no hold of this name. */
     public boolean isAwaited(LockName name, HoldName without) {
         return locks.find(name).filter(lock -> !lock.queue().isEmpty()).isPresent()
@@ -302,10 +307,7 @@ public final class CoordinationState {
         return locks.find(new HoldKey(lock, hold)).filter(place -> place.entry().ownsSession()).isPresent();
     }
 
-    /**
-     * Lists the locks that are held or waited for, by name. If they have many holds, there can be fewer than
-     * {@code limit}.
-     */
+    /** Lists the locks that are held or waited for, by name; fewer than {@code limit} if they have many holds. */
     public List<LockView> locks(String prefix, String after, int limit) {
         return locks.page(new Pages.Range(prefix, after, limit)).stream().map(LockEntry::seen).toList();
     }

@@ -236,14 +236,19 @@ final class EventPublisher {
 
     /** See {@link CoordinationState#known}. */
     CausalContext known(CausalContext told, List<StampedEvent> read, Position applied) {
-        CausalContext known = CausalContext.EMPTY;
-        for (StampedEvent event : read) {
-            known = known.union(event.stamp().context());
-        }
-        CausalContext both = told.union(known);
+        CausalContext both = told.union(contextOf(read));
         VectorClock live = processes.live(both).vector();
         VectorClock vector = both.vector().retain(name -> live.of(name) > 0 || sessions.mayPublish(name, applied));
         return processes.shortened(new CausalContext(both.lamport(), vector), "");
+    }
+
+    /** Joins halves, since one event after the other would copy the growing vector for each publisher. */
+    private static CausalContext contextOf(List<StampedEvent> events) {
+        int half = events.size() / 2;
+        if (half == 0) {
+            return events.isEmpty() ? CausalContext.EMPTY : events.getFirst().stamp().context();
+        }
+        return contextOf(events.subList(0, half)).union(contextOf(events.subList(half, events.size())));
     }
 
     Supplier<Outcome> putCursor(Command.PutCursor asked) {
