@@ -226,21 +226,22 @@ class TakeOversTest {
         }
 
         void add(String type, String job, Instant firing, int attempt) {
-            events.add(event(++sequence, type, job, firing, attempt));
+            var run = Map.of("job", job, "firing", firing.toString(), "attempt", attempt, "maxAttempts", 3);
+            events.add(event(++sequence, type, job, run));
         }
 
-        private static Event event(long sequence, String type, String job, Instant firing, int attempt) {
+        private static Event event(long sequence, String type, String job, Object run) {
             return new Event(
                     "synod:" + sequence,
                     "synod.runs",
                     sequence,
                     type,
                     Optional.of(job),
-                    Map.of("job", job, "firing", firing.toString(), "attempt", attempt, "maxAttempts", 3),
+                    run,
                     sequence,
                     List.of(),
                     new CausalStamp("synod", new LamportClock(1), VectorClock.EMPTY.tick("synod")),
-                    firing);
+                    Instant.EPOCH);
         }
 
         @Override
@@ -255,7 +256,7 @@ class TakeOversTest {
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
             }
             if (wait.isZero()) {
-                return after < archived ? List.of(event(after + 1, "run.finished", "old", Instant.MIN, 1)) : List.of();
+                return after < archived ? List.of(event(after + 1, "run.finished", "old", Map.of())) : List.of();
             }
             firstPoll.complete(after);
             try {
