@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +47,8 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Null before the context has started, and after it began to stop. */
     private volatile @Nullable FirstAnswer first;
 
-    /** How many withdrawals have begun and not ended. The lead may still be valid meanwhile. */
-    private final AtomicInteger withdrawals = new AtomicInteger();
+    /** The lead of the last withdrawal. It is valid a little longer. */
+    private volatile @Nullable Lease givenUp;
 
     private volatile boolean wasStarted;
     private final AtomicBoolean isTooEarly = new AtomicBoolean();
@@ -158,13 +157,10 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     /** As {@link #handOver}, for another user of the same candidacy, which may stand again later. */
     public void withdraw(Candidacy shared) {
-        withdrawals.incrementAndGet();
-        try {
-            ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
-            shared.withdraw();
-        } finally {
-            withdrawals.decrementAndGet();
-        }
+        shared.leadership().ifPresent(lead -> givenUp = lead);
+        ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
+        shared.withdraw();
+        ring(watch -> !watch.lease().isValid()); // of a lead that was granted meanwhile
     }
 
     /** Uses a thread for each call: a cancelled stage runs the application's dependent stages, which may be slow. */
@@ -225,7 +221,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public Runnable onLost(Lease lease, Runnable action) {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
-        if (withdrawals.get() > 0 || !lease.isValid()) {
+        if (lease.equals(givenUp) || !lease.isValid()) {
             watch.ring();
         }
         return () -> {

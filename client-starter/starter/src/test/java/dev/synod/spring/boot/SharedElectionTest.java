@@ -81,6 +81,27 @@ class SharedElectionTest {
         assertCancelledBy(initiator::stop);
     }
 
+    @Test
+    void aNewLeadIsNotLostBecauseAnEarlierWithdrawalHasNoAnswerYet() {
+        application.withBean(Sender.class).run(context -> {
+            context.getBean(SynodAdvisors.class).elections().begin();
+            initiator.stand();
+            var candidacy = cluster.candidacyIn("reports");
+            candidacy.grant();
+            var work = new CompletableFuture<String>();
+            candidacy.beforeWithdrawal = () -> {
+                candidacy.beforeWithdrawal = () -> {};
+                candidacy.grant();
+                assertThat(context.getBean(Sender.class).send(work)).isNotDone();
+                work.complete("report");
+            };
+
+            initiator.stop();
+
+            assertThat(work).isCompletedWithValue("report");
+        });
+    }
+
     private void assertCancelledBy(Runnable withdrawal) {
         application.withBean(Sender.class).run(context -> {
             context.getBean(SynodAdvisors.class).elections().begin();
