@@ -52,7 +52,7 @@ public final class AbandonedRuns {
     private static final Duration OLD = Duration.ofHours(1);
     private static final int AT_ONCE = 4;
 
-    /** How many earlier events a process reads when it starts. An archive may have those of years. */
+    /** How many earlier events a process reads at least when it starts. */
     private static final int LOOK_BACK = 10_000;
 
     private final SynodAdvisors advice;
@@ -139,8 +139,7 @@ public final class AbandonedRuns {
             on(Thread.currentThread());
             try {
                 if (sequence == 0) {
-                    long last = new TopicBounds(events.get(), TOPIC).latest(() -> reading == this);
-                    sequence = Math.max(0, last - LOOK_BACK);
+                    sequence = beforeRecentRuns(new TopicBounds(events.get(), TOPIC).latest(() -> reading == this));
                 }
                 while (reading == this) {
                     sequence = readAfter(sequence, unclaimed, backoff);
@@ -182,6 +181,28 @@ public final class AbandonedRuns {
                 thread.interrupt();
             }
         }
+    }
+
+    /** Where to begin: an archive may have the runs of years. */
+    private long beforeRecentRuns(long last) {
+        try {
+            for (long back = LOOK_BACK; back < last; back *= 2) {
+                var page = events.get().after(TOPIC, last - back, Duration.ZERO);
+                if (!page.isEmpty() && !mayFollowRecentRun(page.get(0).publishedAt())) {
+                    return last - back;
+                }
+            }
+            return 0;
+        } catch (SynodException.Refused refused) {
+            return TopicBounds.firstKept(refused) - 1;
+        }
+    }
+
+    /** Also looks at each job's next firing: from a time between two firings, its period seems shorter. */
+    private boolean mayFollowRecentRun(Instant time) {
+        return advice.jobs().names().stream()
+                .flatMap(name -> advice.jobs().job(name).stream())
+                .anyMatch(job -> isRecent(job, time) || isRecent(job, time.plus(job.job().firings().period(time))));
     }
 
     private long readAfter(long sequence, Set<Unclaimed> unclaimed, Backoff backoff) {

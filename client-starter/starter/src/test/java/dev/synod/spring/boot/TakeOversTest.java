@@ -60,11 +60,15 @@ class TakeOversTest {
         });
     }
 
+    /** The archive has an event for each second. A nightly run is recent for two days. */
     @Test
-    void aStartDoesNotReadAllRunsThatAnArchiveHas() {
+    void aStartReadsTheRecentRunsOfAnArchiveButNotAll() {
         told.archived = 5_000_000;
 
-        with(() -> assertThat(told.firstPoll).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(4_990_000L));
+        with(() -> {
+            long start = told.firstPoll.orTimeout(30, TimeUnit.SECONDS).join();
+            assertThat(Duration.ofSeconds(told.archived - start)).isBetween(Duration.ofDays(2), Duration.ofDays(10));
+        });
     }
 
     @Test
@@ -230,7 +234,7 @@ class TakeOversTest {
             events.add(event(++sequence, type, job, run));
         }
 
-        private static Event event(long sequence, String type, String job, Object run) {
+        private Event event(long sequence, String type, String job, Object run) {
             return new Event(
                     "synod:" + sequence,
                     "synod.runs",
@@ -241,7 +245,7 @@ class TakeOversTest {
                     sequence,
                     List.of(),
                     new CausalStamp("synod", new LamportClock(1), VectorClock.EMPTY.tick("synod")),
-                    Instant.EPOCH);
+                    Instant.now().minusSeconds(Math.max(0, archived - sequence)));
         }
 
         @Override
