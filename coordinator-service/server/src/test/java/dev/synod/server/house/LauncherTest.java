@@ -237,12 +237,13 @@ class LauncherTest {
 
         assertThat(run.code()).isEqualTo(130);
         assertThat(options).exists();
-        assertThat(options.getParent().getParent()).isDirectoryNotContaining("glob:**application.*");
+        assertThat(checkout.resolve("coordinator-service/server/target"))
+                .isDirectoryNotContaining("glob:**application.*");
     }
 
     @Test
     void saysIfTheTrainingLeavesNoCache() throws IOException, InterruptedException {
-        var application = preparedOptions().getParent();
+        var application = checkout.resolve("coordinator-service/server/target/application");
 
         var run = prepareWithTraining("echo no room; exit 1");
 
