@@ -227,9 +227,11 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     @Override
-    public List<Event> events(String topic, long after, Duration wait) {
+    public List<Event> events(String topic, long after, int limit, Duration wait) {
         var wanted = EventsRequest.after(
-                Optional.of(String.valueOf(after)), Optional.of(DurationText.format(wait)));
+                Optional.of(String.valueOf(after)),
+                Optional.of(String.valueOf(limit)),
+                Optional.of(DurationText.format(wait)));
         return events.mapper().events(read(context -> events.read(topic, wanted, context)).events());
     }
 

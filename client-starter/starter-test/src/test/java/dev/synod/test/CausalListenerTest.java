@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -309,9 +310,10 @@ class CausalListenerTest {
         }
     }
 
-    @Test
-    void whatTheClusterCouldNotBeToldIsNotDoneAgainByTheSameProcess() {
-        try (var town = new Town(CLUSTER)) {
+    @ParameterizedTest
+    @CsvSource({"0s, 2", "100ms, 3"})
+    void whatTheClusterCouldNotBeToldIsNotDoneAgainByTheSameProcess(String interval, long beforeTheMove) {
+        try (var town = new Town(CLUSTER, "synod.client.listener.commit-interval=" + interval)) {
             var one = town.starts("one");
             one.meanwhile(event -> {
                 if (event.sequence() == 2) {
@@ -319,7 +321,7 @@ class CausalListenerTest {
                 }
             });
             town.publish(town.session("a"), 3);
-            assertThat(town.booked()).isEqualTo(upTo(2));
+            assertThat(town.booked()).isEqualTo(upTo(beforeTheMove));
 
             town.advance(Duration.ofSeconds(2));
             one.reconnect();

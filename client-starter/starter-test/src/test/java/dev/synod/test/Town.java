@@ -213,6 +213,11 @@ final class Town implements AutoCloseable {
                 .forEach(event -> CausalContextHolder.learn(event.stamp().context()));
     }
 
+    /** The position of a listener as the cluster has it. */
+    long cursor(String listener) {
+        return publisher.cursor(TOPIC, listener).orElseThrow().sequence();
+    }
+
     /** Somebody moves a cursor by hand. */
     void moveCursor(String listener, long sequence) {
         publisher.moveCursor(TOPIC, listener, sequence);

@@ -19,6 +19,11 @@ public interface Events {
     /** The events after a sequence number, oldest first. If there are none, waits for the first one. */
     List<Event> after(String topic, long sequence, Duration wait);
 
+    /** The first event after a sequence number, without waiting; empty if there is none. */
+    default Optional<Event> firstAfter(String topic, long sequence) {
+        return after(topic, sequence, Duration.ZERO).stream().findFirst();
+    }
+
     /**
      * An event to publish.
      *

@@ -66,6 +66,11 @@ public final class SessionEvents implements Events {
     }
 
     @Override
+    public Optional<Event> firstAfter(String topic, long sequence) {
+        return client.events(topic, sequence, 1, Duration.ZERO).stream().findFirst();
+    }
+
+    @Override
     public List<Event> after(String topic, long sequence, Duration wait) {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
         while (true) {

@@ -66,8 +66,13 @@ public interface SynodClient {
     /** Publishes all events or none. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);
 
-    /** The events after a sequence number. If there are none, waits for the first, at most {@code wait}. */
-    List<Event> events(String topic, long after, Duration wait);
+    /** Up to 1,000 events after a sequence number. If there are none, waits for the first, at most {@code wait}. */
+    default List<Event> events(String topic, long after, Duration wait) {
+        return events(topic, after, 1_000, wait);
+    }
+
+    /** The same with at most {@code limit} events, 1 to 1,000. */
+    List<Event> events(String topic, long after, int limit, Duration wait);
 
     /** The position of a consumer in a topic; empty if it has never reported one. */
     Optional<Cursor> cursor(String topic, String consumer);

@@ -2,11 +2,10 @@ package dev.synod.client;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
-import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Finds out where a topic begins and ends, by reading it without waiting. */
+/** Finds out where a topic begins and ends, by reading single events. A listing would need more rights. */
 public record TopicBounds(Events events, String topic) {
 
     /** The sequence before the first event that is kept. */
@@ -28,7 +27,7 @@ public record TopicBounds(Events events, String topic) {
         long atMost = Long.MAX_VALUE;
         while (atLeast < atMost && goesOn.getAsBoolean()) {
             long guess = atLeast + Math.min(atLeast, (atMost - atLeast) / 2);
-            long reached = endOfPageAfter(guess);
+            long reached = reachedAfter(guess);
             if (reached > guess) {
                 atLeast = reached;
             } else {
@@ -39,10 +38,9 @@ public record TopicBounds(Events events, String topic) {
     }
 
     /** A later sequence that the topic has reached; the same one if there is none. */
-    private long endOfPageAfter(long sequence) {
+    private long reachedAfter(long sequence) {
         try {
-            var page = after(sequence);
-            return page.isEmpty() ? sequence : page.get(page.size() - 1).sequence();
+            return after(sequence).map(Event::sequence).orElse(sequence);
         } catch (SynodException.Refused refused) {
             return Math.max(sequence + 1, firstKept(refused) - 1);
         }
@@ -52,7 +50,7 @@ public record TopicBounds(Events events, String topic) {
     public boolean hasReached(long sequence) {
         try {
             // In this order, because only the archive may have the event itself, and it may be down.
-            return sequence == 0 || !after(sequence).isEmpty() || !after(sequence - 1).isEmpty();
+            return sequence == 0 || after(sequence).isPresent() || after(sequence - 1).isPresent();
         } catch (SynodException.Refused refused) {
             if (refused.type() != ProblemType.TRIMMED) {
                 throw refused;
@@ -70,7 +68,7 @@ public record TopicBounds(Events events, String topic) {
         throw refused;
     }
 
-    private List<Event> after(long sequence) {
-        return events.after(topic, sequence, Duration.ZERO);
+    private Optional<Event> after(long sequence) {
+        return events.firstAfter(topic, sequence);
     }
 }

@@ -21,7 +21,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>If the method throws, it is called again with the same event, and later events wait. With
  * {@code synod.client.listener.cursor=database}, the method and the cursor share one transaction, so the method's
  * writes to that database happen exactly once. With {@code cluster}, an event is delivered again if the process dies or
- * loses its lead after the call and before the cursor has moved.
+ * loses its lead after the call and before the cursor has moved. If the listener is behind, the calls of up to 100 ms
+ * share one move ({@code synod.client.listener.commit-interval}).
  *
  * <p>It does not protect against repeated effects outside that database, such as an e-mail that is sent twice. The
  * receiver can tell them by the event's id.

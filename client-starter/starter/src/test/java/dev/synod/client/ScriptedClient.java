@@ -234,7 +234,7 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
-    public List<Event> events(String topic, long after, Duration wait) {
+    public List<Event> events(String topic, long after, int limit, Duration wait) {
         throw new UnsupportedOperationException();
     }
 

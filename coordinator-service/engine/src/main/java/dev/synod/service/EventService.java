@@ -151,7 +151,8 @@ public final class EventService {
      */
     public Result<EventBatch> beginStream(String topic, Optional<String> after, RequestContext request) {
         var fields = new RequestValidation();
-        var selected = EventsRequest.after(after, Optional.empty()).read(fields, topic, request.known());
+        var selected = EventsRequest.after(after, Optional.empty(), Optional.empty())
+                .read(fields, topic, request.known());
         fields.check();
         var selection = selected.orElseThrow();
         return reader.result(

@@ -25,10 +25,10 @@ public record EventsRequest(
         Optional<String> before) {
 
     /** Creates a request for all events after a sequence. */
-    public static EventsRequest after(Optional<String> sequence, Optional<String> wait) {
+    public static EventsRequest after(Optional<String> sequence, Optional<String> limit, Optional<String> wait) {
         return new EventsRequest(
                 sequence,
-                Optional.empty(),
+                limit,
                 wait,
                 Optional.empty(),
                 Optional.empty(),

@@ -171,8 +171,8 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
-    public List<Event> events(String topic, long after, Duration wait) {
-        var path = "/v1/topics/{topic}/events?after={after}&wait={wait}";
+    public List<Event> events(String topic, long after, int limit, Duration wait) {
+        var path = "/v1/topics/{topic}/events?after={after}&wait={wait}&limit=" + limit;
         return json.read(poll(path, wait, topic, after), EventPage.class).events();
     }
 

@@ -187,8 +187,8 @@ public final class AbandonedRuns {
     private long beforeRecentRuns(long last) {
         try {
             for (long back = LOOK_BACK; back < last; back *= 2) {
-                var page = events.get().after(TOPIC, last - back, Duration.ZERO);
-                if (!page.isEmpty() && !mayFollowRecentRun(page.get(0).publishedAt())) {
+                var event = events.get().firstAfter(TOPIC, last - back);
+                if (event.isPresent() && !mayFollowRecentRun(event.get().publishedAt())) {
                     return last - back;
                 }
             }

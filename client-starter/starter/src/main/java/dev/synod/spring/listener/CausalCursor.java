@@ -31,6 +31,12 @@ public interface CausalCursor {
     void move(Reader reader, long sequence, Runnable work);
 
     /**
+     * Stores the moves that the implementation has put off. Called before the reader waits for more events, pauses
+     * after a failure, or stops.
+     */
+    default void flush(Reader reader) {}
+
+    /**
      * The process that reads for a listener.
      *
      * @param topic the topic to read

@@ -1,23 +1,35 @@
 package dev.synod.spring.listener;
 
 import dev.synod.client.SynodClient;
+import dev.synod.client.Timers;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stores cursors in the cluster. A cursor only moves forward, and only after the work. If the process dies in between,
- * its successor processes the event again.
+ * its successor processes the events again.
+ *
+ * <p>A move takes as long as publishing an event. So events that follow each other quickly share one: otherwise two
+ * busy publishers would leave the listener behind for good.
  */
 final class ClusterCursor implements CausalCursor {
 
     private final SynodClient client;
+    private final Timers timers;
+    private final Duration interval;
 
-    /** Events that this process has handled, but could not report to the cluster. It does not handle them again. */
+    /** Events that this process has handled, but not yet reported to the cluster. It does not handle them again. */
     private final Map<Place, Long> untold = new ConcurrentHashMap<>();
 
-    ClusterCursor(SynodClient client) {
+    /** When the work began for the first event since the last attempt to report. */
+    private final Map<Place, Long> batchStarts = new ConcurrentHashMap<>();
+
+    ClusterCursor(SynodClient client, Timers timers, Duration interval) {
         this.client = client;
+        this.timers = timers;
+        this.interval = interval;
     }
 
     private record Place(String topic, String name) {
@@ -45,9 +57,22 @@ final class ClusterCursor implements CausalCursor {
 
     @Override
     public void move(Reader reader, long sequence, Runnable work) {
+        var place = new Place(reader);
+        long start = batchStarts.computeIfAbsent(place, first -> timers.nanos());
         work.run();
-        untold.put(new Place(reader), sequence);
-        tell(reader, sequence);
+        untold.put(place, sequence);
+        if (Duration.ofNanos(timers.nanos() - start).compareTo(interval) >= 0) {
+            flush(reader);
+        }
+    }
+
+    @Override
+    public void flush(Reader reader) {
+        var place = new Place(reader);
+        var done = untold.get(place);
+        if (batchStarts.remove(place) != null && done != null) {
+            tell(reader, done);
+        }
     }
 
     private long tell(Reader reader, long sequence) {

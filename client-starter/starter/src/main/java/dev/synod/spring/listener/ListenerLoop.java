@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads a topic for a listener while this process leads. It delivers the events one by one, in the order of the topic,
- * in which no event comes before its causes. The cursor moves with each event.
+ * in which no event comes before its causes.
  *
  * <p>After a failure, the loop reads the cursor again: it may have moved although the answer was lost.
  */
@@ -85,7 +85,11 @@ final class ListenerLoop {
         try {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
             CausalContextHolder.with(CausalContext.EMPTY, () -> {
-                read();
+                try {
+                    read();
+                } finally {
+                    dependencies.cursor().flush(reader);
+                }
                 return true;
             });
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading

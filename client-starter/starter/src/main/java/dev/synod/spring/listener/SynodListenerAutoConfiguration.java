@@ -70,8 +70,8 @@ public final class SynodListenerAutoConfiguration {
     @ConditionalOnMissingBean(CausalCursor.class)
     @ConditionalOnProperty(
             name = "synod.client.listener.cursor", havingValue = "cluster", matchIfMissing = true)
-    ClusterCursor synodClusterCursor(SynodClient client) {
-        return new ClusterCursor(client);
+    ClusterCursor synodClusterCursor(SynodClient client, Timers timers, SynodListenerProperties settings) {
+        return new ClusterCursor(client, timers, settings.commitInterval());
     }
 
     /** Cursors in the application's database. */

@@ -8,6 +8,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings for listeners of events.
  *
  * @param cursor Where the position of each listener is stored.
+ * @param commitInterval How long a listener that is behind begins calls before it moves its cursor in the cluster. If
+ *     its process dies, these calls are repeated. With 0s, only one is, but the listener is no faster than one
+ *     publishing thread.
  * @param retryDelay Delay before a failed event is delivered again. It doubles after each further failure.
  * @param longestRetryDelay Longest delay between two deliveries of a failed event.
  * @param skipAfter Number of failures after which an event is skipped, or 0 to retry forever.
@@ -15,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("synod.client.listener")
 public record SynodListenerProperties(
         @DefaultValue("cluster") Place cursor,
+        @DefaultValue("100ms") Duration commitInterval,
         @DefaultValue("1s") Duration retryDelay,
         @DefaultValue("1m") Duration longestRetryDelay,
         @DefaultValue("0") int skipAfter) {
@@ -24,6 +28,10 @@ public record SynodListenerProperties(
             throw new IllegalArgumentException("synod.client.listener.retry-delay is " + retryDelay
                     + " and longest-retry-delay is " + longestRetryDelay
                     + ". Set retry-delay to more than 0s, and longest-retry-delay to at least retry-delay");
+        }
+        if (commitInterval.isNegative()) {
+            throw new IllegalArgumentException(
+                    "synod.client.listener.commit-interval is " + commitInterval + ". Set it to 0s or more");
         }
         if (skipAfter < 0) {
             throw new IllegalArgumentException("synod.client.listener.skip-after is " + skipAfter

@@ -10,6 +10,7 @@ import dev.synod.spring.listener.Deliveries;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /** Wraps the starter's own beans in observed ones. The application's beans are left unchanged. */
@@ -57,6 +58,11 @@ record ObservedBeans(Observations observations) implements BeanPostProcessor {
                 context.with(SynodKey.EVENT, published.id()).with(SynodOutcome.PUBLISHED);
                 return published;
             });
+        }
+
+        @Override
+        public Optional<Event> firstAfter(String topic, long sequence) {
+            return events.firstAfter(topic, sequence);
         }
 
         @Override
