@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes over runs that other processes of the application have abandoned. The cluster reports each on the topic
  * {@code synod.runs}. One thread reads the topic; all processes try to claim the run, and one gets it. Runs that were
- * due more than an hour and more than two periods ago are ignored.
+ * due more than an hour ago are ignored if two later firings have been due since.
  *
  * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
  * tried again whenever a run of its job ends, or the job is resumed. It is also tried after a second, and then less and
@@ -49,7 +49,6 @@ public final class AbandonedRuns {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
-    private static final Duration OLD = Duration.ofHours(1);
     private static final int AT_ONCE = 4;
 
     /** How many earlier events a process reads at least when it starts. */
@@ -198,11 +197,10 @@ public final class AbandonedRuns {
         }
     }
 
-    /** Also looks at each job's next firing: from a time between two firings, its period seems shorter. */
     private boolean mayFollowRecentRun(Instant time) {
         return advice.jobs().names().stream()
                 .flatMap(name -> advice.jobs().job(name).stream())
-                .anyMatch(job -> isRecent(job, time) || isRecent(job, time.plus(job.job().firings().period(time))));
+                .anyMatch(job -> isRecent(job, time));
     }
 
     private long readAfter(long sequence, Set<Unclaimed> unclaimed, Backoff backoff) {
@@ -257,9 +255,7 @@ public final class AbandonedRuns {
     }
 
     private boolean isRecent(ScheduledRunGuard guard, Instant firing) {
-        var age = Duration.between(firing, rhythm.clock().instant());
-        return age.compareTo(OLD) <= 0
-                || age.compareTo(guard.job().firings().period(firing).multipliedBy(2)) <= 0;
+        return guard.job().firings().isRecent(firing, rhythm.clock().instant());
     }
 
     /**

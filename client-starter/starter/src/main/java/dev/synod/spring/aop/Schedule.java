@@ -22,6 +22,17 @@ sealed interface Schedule {
     /** The time between this firing and the next. */
     Duration period(Instant firing);
 
+    /**
+     * Whether this time is at most an hour ago, or fewer than two firings have been due since. If a time is not recent,
+     * no earlier one is.
+     */
+    default boolean isRecent(Instant time, Instant now) {
+        var next = time.plus(period(time));
+        return !now.isAfter(next)
+                || !now.isAfter(next.plus(period(next)))
+                || !time.isBefore(now.minus(Duration.ofHours(1)));
+    }
+
     /** Whether a call for this firing comes so late that the application has made it itself, not the scheduler. */
     boolean isByHand(Instant firing, Instant now);
 

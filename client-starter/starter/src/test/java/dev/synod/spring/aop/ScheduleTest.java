@@ -36,6 +36,22 @@ class ScheduleTest {
         assertThat(new Schedule.Cron(CronExpression.parse(cron), ZoneOffset.UTC).at(call)).isEqualTo(firing);
     }
 
+    /** A start looks back for abandoned runs only until it finds a time that is not recent. */
+    @ParameterizedTest
+    @CsvSource({
+        "0 0 2 * * MON-FRI, 2026-03-10T02:00:00Z",
+        "0 0 9-17 * * *, 2026-03-11T11:00:00Z",
+        "0 * * * * *, 2026-03-11T11:30:00Z"
+    })
+    void recentTimesHaveNoGaps(String cron, Instant oldest) {
+        var schedule = new Schedule.Cron(CronExpression.parse(cron), ZoneOffset.UTC);
+        var now = Instant.parse("2026-03-11T12:30:00Z");
+
+        for (var time = now.minus(Duration.ofDays(14)); time.isBefore(now); time = time.plusSeconds(1_800)) {
+            assertThat(schedule.isRecent(time, now)).as("%s", time).isEqualTo(!time.isBefore(oldest));
+        }
+    }
+
     @Test
     void aFiringIsOfItsZone() {
         var berlin = new Schedule.Cron(CronExpression.parse("0 0 2 * * *"), ZoneId.of("Europe/Berlin"));

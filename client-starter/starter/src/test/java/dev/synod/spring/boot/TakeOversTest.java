@@ -17,6 +17,9 @@ import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.CurrentLease;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -60,14 +63,16 @@ class TakeOversTest {
         });
     }
 
-    /** The archive has an event for each second. A nightly run is recent for two days. */
+    /** The archive has an event for each second. The last two nightly runs are recent. */
     @Test
     void aStartReadsTheRecentRunsOfAnArchiveButNotAll() {
         told.archived = 5_000_000;
 
         with(() -> {
             long start = told.firstPoll.orTimeout(30, TimeUnit.SECONDS).join();
-            assertThat(Duration.ofSeconds(told.archived - start)).isBetween(Duration.ofDays(2), Duration.ofDays(10));
+            var later = ZonedDateTime.now(ZoneId.systemDefault());
+            var oldestRecent = later.minusDays(later.getHour() < 2 ? 2 : 1).with(LocalTime.of(2, 0)).toInstant();
+            assertThat(now.minusSeconds(told.archived - start)).isBetween(now.minus(Duration.ofDays(5)), oldestRecent);
         });
     }
 
