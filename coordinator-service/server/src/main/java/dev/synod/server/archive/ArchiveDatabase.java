@@ -133,7 +133,10 @@ final class ArchiveDatabase implements AutoCloseable {
         return new HikariDataSource(config);
     }
 
-    /** The archived events of all clusters in the database. */
+    /**
+     * The archived events of all clusters in the database. Queries sort by all columns of an index: otherwise, and for
+     * {@code min} and {@code max}, H2 reads all rows that match.
+     */
     interface EventRows extends Repository<EventRow, EventKey>, JpaSpecificationExecutor<EventRow> {
 
         EventRow save(EventRow row);
@@ -144,33 +147,31 @@ final class ArchiveDatabase implements AutoCloseable {
         Optional<EventRow> of(String cluster, String process, long number);
 
         @Query("""
-                select max(e.place.sequence) from EventRow e
-                where e.place.cluster = :cluster and e.place.topic = :topic""")
-        Optional<Long> last(String cluster, String topic);
-
-        @Query("""
-                select max(e.place.sequence) from EventRow e where e.place.cluster = :cluster
-                and e.place.topic = :topic and e.place.sequence < :sequence""")
+                select e.place.sequence from EventRow e where e.place.cluster = :cluster
+                and e.place.topic = :topic and e.place.sequence < :sequence
+                order by e.place.cluster desc, e.place.topic desc, e.place.sequence desc limit 1""")
         Optional<Long> lastBefore(String cluster, String topic, long sequence);
 
         @Query("""
-                select min(e.place.sequence) from EventRow e where e.place.cluster = :cluster
-                and e.place.topic = :topic and e.place.sequence > :sequence""")
+                select e.place.sequence from EventRow e where e.place.cluster = :cluster
+                and e.place.topic = :topic and e.place.sequence > :sequence
+                order by e.place.cluster, e.place.topic, e.place.sequence limit 1""")
         Optional<Long> firstAfter(String cluster, String topic, long sequence);
 
         @Query("""
-                select count(e.position) from EventRow e
+                select count(*) from EventRow e
                 where e.place.cluster = :#{#of.cluster} and e.place.topic = :#{#of.topic}
                 and e.place.sequence > :#{#of.after} and e.place.sequence <= :#{#of.through}""")
         long count(SequenceRange of);
 
         /** The last sequence before the first gap. */
         @Query("""
-                select min(e.place.sequence) from EventRow e
+                select e.place.sequence from EventRow e
                 where e.place.cluster = :#{#of.cluster} and e.place.topic = :#{#of.topic}
                 and e.place.sequence > :#{#of.after} and e.place.sequence <= :#{#of.through}
                 and not exists (select 1 from EventRow n where n.place.cluster = e.place.cluster
-                    and n.place.topic = e.place.topic and n.place.sequence = e.place.sequence + 1)""")
+                    and n.place.topic = e.place.topic and n.place.sequence = e.place.sequence + 1)
+                order by e.place.cluster, e.place.topic, e.place.sequence limit 1""")
         Optional<Long> beforeGap(SequenceRange of);
     }
 

@@ -36,8 +36,7 @@ public final class ArchiveReader {
 
     private static final long MOST_OF_EFFECTS = 16L << 20;
 
-    private static final Sort BY_SEQUENCE = Sort.by("place.sequence");
-    private static final Sort BY_LEDGER = Sort.by("position", "place.topic", "place.sequence");
+    private static final Sort BY_LEDGER = Sort.by("place.cluster", "position", "place.topic", "place.sequence");
 
     private final String cluster;
     private final ArchiveDatabase database;
@@ -55,7 +54,7 @@ public final class ArchiveReader {
     /** Events of a topic after a sequence, oldest first. */
     public List<StampedEvent> after(TopicName topic, long sequence, EventFilter query, int limit) {
         Specification<EventRow> later = (row, all, is) -> is.greaterThan(row.get("place").get("sequence"), sequence);
-        return read(matching(query.ofTopic(topic)).and(later), BY_SEQUENCE, limit);
+        return read(matching(query.ofTopic(topic)).and(later), bySequence(query), limit);
     }
 
     /**
@@ -64,7 +63,8 @@ public final class ArchiveReader {
      */
     public EventArchive.Page excerpt(TopicName topic, long sequence, EventFilter query, int limit) {
         return database.read(() -> {
-            long last = database.events().last(cluster, topic.text()).orElse(0L); // first, since more may come
+            // First, since more may come.
+            long last = database.events().lastBefore(cluster, topic.text(), Long.MAX_VALUE).orElse(0L);
             var next = database.events().firstAfter(cluster, topic.text(), sequence);
             if (last <= sequence || !next.equals(Optional.of(sequence + 1))) {
                 return new EventArchive.Page(List.of(), sequence, next);
@@ -94,13 +94,21 @@ public final class ArchiveReader {
             Specification<EventRow> within = (row, all, is) ->
                     is.between(row.get("place").get("sequence"), from + 1, of.through());
             int most = Math.min(AT_ONCE, limit - found.size());
-            List<StampedEvent> some = read(matching(query).and(within), BY_SEQUENCE, most);
+            List<StampedEvent> some = read(matching(query).and(within), bySequence(query), most);
             found.addAll(some);
             if (some.size() < most) {
                 break;
             }
         }
         return found;
+    }
+
+    /** Names all columns of the best index, although only the last one differs: H2 would read the whole topic. */
+    private static Sort bySequence(EventFilter query) {
+        var filtered = query.key().map(key -> Sort.by("key")).or(() -> query.type().map(type -> Sort.by("type")));
+        return Sort.by("place.cluster", "place.topic")
+                .and(filtered.orElse(Sort.unsorted()))
+                .and(Sort.by("place.sequence"));
     }
 
     private static long lastOf(List<StampedEvent> events) {

@@ -45,7 +45,7 @@ abstract class ArchiveContract {
         return archive;
     }
 
-    private static Archive filled(Archive archive, long through) {
+    static Archive filled(Archive archive, long through) {
         for (long at = 0; at < through; at += 100) {
             long to = Math.min(through, at + 100);
             assertThat(archive.append(FIRST, new Position(at), Story.between(at, to))).isEqualTo(WriteResult.ALL);
