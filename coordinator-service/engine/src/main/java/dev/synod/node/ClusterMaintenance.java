@@ -44,6 +44,9 @@ final class ClusterMaintenance {
     /** Heartbeat intervals between two reports of a voter to the president. */
     private static final int HEARTBEATS_TO_REPORT = 10;
 
+    /** The same for an observer, which reports only for its digest. There may be hundreds of them. */
+    private static final int HEARTBEATS_TO_COMPARE = 100;
+
     private final NodeSettings settings;
     private final NodePorts ports;
     private final ConsensusDriver consensus;
@@ -157,10 +160,18 @@ final class ClusterMaintenance {
     }
 
     private void report() {
-        if (heartbeats % HEARTBEATS_TO_REPORT == 0 && consensus.isVoter()) {
+        boolean isDue = consensus.isVoter()
+                ? heartbeats % HEARTBEATS_TO_REPORT == 0
+                : heartbeats % HEARTBEATS_TO_COMPARE == 0 && digests.last().isPresent() && isObserver(settings.self());
+        if (isDue) {
             var report = report(digests.last(), digests.difference());
             consensus.presidency().ifPresent(presidency -> ports.transport().send(presidency.node(), report));
         }
+    }
+
+    private boolean isObserver(NodeId node) {
+        var latest = consensus.configuration();
+        return !latest.members().containsKey(node) && !latest.removed().contains(node);
     }
 
     private PeerMessage.Report report(Optional<StateDigest> last, Optional<StateDigest> difference) {
@@ -336,8 +347,10 @@ final class ClusterMaintenance {
     }
 
     void onReport(NodeId from, PeerMessage.Report report, long now) {
-        reports.onReport(from, report, now);
-        consensus.patience().otherSyncsTake(report.syncNanos(), now);
+        if (!isObserver(from)) {
+            reports.onReport(from, report, now);
+            consensus.patience().otherSyncsTake(report.syncNanos(), now);
+        }
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since
         }

@@ -91,7 +91,7 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * A voter's regular report to the president.
+     * A regular report to the president. Of an observer's, only the digests count.
      *
      * @param syncNanos how long a sync of its disk has taken lately
      * @param state the newest digest of its state
@@ -113,7 +113,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Tells a voter that its state differs from that of the majority, whose digest this is. */
+    /** Tells a node that its state differs from that of the majority, whose digest this is. */
     record StateDiffers(StateDigest majority) implements PeerMessage {}
 
     /** Asks for the next part of the snapshot up to slot {@code through}. */

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Compares the states of the voters at equal slots. Two releases that apply one decree differently would otherwise give
+ * Compares the states of the nodes at equal slots. Two releases that apply one decree differently would otherwise give
  * different answers for ever, and nobody would notice.
  *
  * <p>Voters report their digests to the president. A node that differs from the majority hears of it. It goes on
  * voting, because votes do not depend on the state, but it neither presides nor answers. Its snapshot says so too, or
  * it would answer again after a restart. Without a majority nobody knows who is right, so all go on, and the president
- * says that they differ.
+ * says that they differ. Observers report too, but do not count for a majority.
  */
 final class StateDigests {
 
@@ -61,10 +61,12 @@ final class StateDigests {
     }
 
     /**
-     * On the president: notes what a voter reports. Returns the digest of the majority if the voter has another one.
+     * On the president: notes what a voter reports. Returns the digest of the majority if the sender has another one.
      */
     Optional<StateDigest> onReport(NodeId from, StateDigest reported, VoterSet voters) {
-        note(from, reported);
+        if (voters.nodes().contains(from)) {
+            note(from, reported);
+        }
         var majority = majority(reported.slot(), voters);
         majority.ifPresent(this::compare);
         return majority.filter(agreed -> agreed.value() != reported.value());
@@ -108,7 +110,8 @@ final class StateDigests {
     Optional<String> obstacle() {
         return different.map(digest -> "at slot " + digest.slot() + ", its state is not that of the majority. The"
                 + " president sends it the right one. If this happens again, start node " + self + " with an empty"
-                + " synod.node.data-dir and synod.node.on-damage=replace, on another machine if possible");
+                + " synod.node.data-dir and synod.node.on-damage=replace, on another machine if possible."
+                + " An observer needs only a restart, with the release of the voters");
     }
 
     /**

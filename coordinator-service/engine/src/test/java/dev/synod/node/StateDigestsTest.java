@@ -139,6 +139,42 @@ class StateDigestsTest {
         assertThat(submit(different)).isInstanceOf(Answer.Done.class);
     }
 
+    @Test
+    void anObserverThatDiffersDoesNotAnswerUntilItHasTheStateOfTheMajority() {
+        table.start(new NodeId(7));
+        table.start(new NodeId(8));
+        table.advance(Duration.ofSeconds(5));
+        loseState(7);
+        work(1);
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(submit(7)).isInstanceOf(Answer.NotServing.class);
+        assertThat(submit(8)).as("an observer with the right state").isInstanceOf(Answer.Done.class);
+
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(20));
+        assertThat(sessions(7)).isOne();
+        work(7);
+        table.advance(Duration.ofSeconds(5));
+        table.all().forEach(node -> assertThat(node.status().ready()).isTrue());
+    }
+
+    @Test
+    void observersDoNotChangeWhatThePresidentKnowsOfTheVoters() {
+        var voters = new VoterSet(new TreeSet<>(List.of(ONE, TWO, THREE)));
+        var digests = new StateDigests(ONE);
+        var right = new StateDigest(new Slot(100), 1);
+        digests.computed(right);
+        digests.onReport(TWO, right, voters);
+
+        for (int number = 7; number < 17; number++) {
+            var observer = new NodeId(number);
+            assertThat(digests.onReport(observer, new StateDigest(right.slot(), 2), voters)).contains(right);
+            assertThat(digests.onReport(observer, new StateDigest(new Slot(100L * number), 2), voters)).isEmpty();
+        }
+        assertThat(digests.differ(voters)).isFalse();
+    }
+
     /** Otherwise the voter could truncate the decrees after that state before it arrives. */
     @Test
     void aPresidentAppliesNothingUntilItSendsTheRightState() {

@@ -150,8 +150,9 @@ public final class NodeProblems {
             add(
                     "state-differs",
                     Severity.error,
-                    "has another state than the other voters, so it neither presides nor answers.",
-                    "Start it with an empty data directory and synod.node.on-damage=replace.");
+                    "has another state than most voters, so it neither presides nor answers.",
+                    "Start it with an empty data directory and synod.node.on-damage=replace. An observer needs only a"
+                            + " restart.");
         }
         long age = node.appliedThrough().number() - storage.lastSnapshot().number();
         if (age > OLD_SNAPSHOT) {
