@@ -170,8 +170,7 @@ final class ClusterMaintenance {
     }
 
     private boolean isObserver(NodeId node) {
-        var latest = consensus.configuration();
-        return !latest.members().containsKey(node) && !latest.removed().contains(node);
+        return !consensus.configuration().members().containsKey(node);
     }
 
     private PeerMessage.Report report(Optional<StateDigest> last, Optional<StateDigest> difference) {

@@ -109,6 +109,9 @@ final class ReceivedMessageFuzzTest extends FuzzTarget {
                 if (sender.number() != node) { // no node connects to itself
                     table.node(node).received(sender, message);
                 }
+                if (message instanceof PeerMessage.Report) {
+                    table.node(node).received(STRANGER, message);
+                }
             }
             table.settle();
         }

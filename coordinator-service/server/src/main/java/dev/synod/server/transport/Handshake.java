@@ -67,6 +67,10 @@ final class Handshake {
         return numbers;
     }
 
+    boolean isMember(NodeId node) {
+        return members.contains(node);
+    }
+
     /** Sets the present members. No observer may have one of their ids. */
     void setMembers(Set<NodeId> present) {
         members = Set.copyOf(present);

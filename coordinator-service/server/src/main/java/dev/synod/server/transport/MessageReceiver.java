@@ -32,7 +32,9 @@ final class MessageReceiver {
     }
 
     private boolean isQuestion(NodeId from, PeerMessage message) {
-        boolean accepted = PeerMessages.isQuestion(message);
+        // Under another id than a member's, a report only asks whether the sender's state is right.
+        boolean accepted = PeerMessages.isQuestion(message)
+                || (message instanceof PeerMessage.Report && !transport.handshake().isMember(from));
         if (!accepted && transport.once().first(from, "claimed")) {
             LOG.warn("node={} peer={} is an observer or no member, so it may only ask; other messages are dropped",
                     transport.settings().self(), from);

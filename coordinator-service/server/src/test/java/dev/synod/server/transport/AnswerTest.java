@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import com.google.protobuf.ByteString;
+import dev.synod.coordination.StateMeter;
 import dev.synod.node.PeerMessage;
+import dev.synod.node.SupportedLevels;
 import dev.synod.node.TransportContract.Heard;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +83,26 @@ final class AnswerTest {
 
             assertThat(heard.letters()).containsExactly(new Heard.Letter(OBSERVER, number(1)));
             assertThat(log.lines(Level.WARN, "is an observer or no member, so it may only ask")).hasSize(1);
+        }
+    }
+
+    /** A member's report counts for the majority of digests, and for the president's timeouts. */
+    @Test
+    void anObserverReportsItsDigestButNeverAsAMember() throws Exception {
+        TcpTransport one = network.start(network.alone(ONE), heard);
+        var report = new PeerMessage.Report(
+                1, new SupportedLevels(1, new TreeMap<>()), Optional.empty(), Optional.empty(), StateMeter.LEAST);
+        try (RawSender observer = greeted(Wire.Role.OBSERVER, OBSERVER)) {
+            observer.send(parcel(report));
+            network.await("the report", () -> heard.has(report));
+
+            one.setMembers(new TreeMap<>(Map.of(OBSERVER, "127.0.0.1:1")));
+            observer.send(parcel(report));
+            observer.send(parcel(number(1)));
+            network.await("the question", () -> heard.has(number(1)));
+
+            assertThat(heard.letters())
+                    .containsExactly(new Heard.Letter(OBSERVER, report), new Heard.Letter(OBSERVER, number(1)));
         }
     }
 

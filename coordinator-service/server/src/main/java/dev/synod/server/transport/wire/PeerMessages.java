@@ -113,8 +113,8 @@ public final class PeerMessages {
     }
 
     /**
-     * Whether the message only asks for something. An observer sends nothing else on the streams that it opens, so
-     * nothing else is accepted there: it could tell voters a wrong ledger.
+     * Whether the message only asks for something. From an observer, a node accepts only such messages and its
+     * report: it could tell voters a wrong ledger.
      */
     public static boolean isQuestion(PeerMessage message) {
         return switch (message) {
