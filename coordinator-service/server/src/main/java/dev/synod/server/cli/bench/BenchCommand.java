@@ -65,6 +65,10 @@ public final class BenchCommand implements Callable<Integer> {
     private static final double STEADY = 0.7;
 
     private static final Duration LONGEST = Duration.ofHours(1);
+    private static final int MANY_CLIENTS = 200;
+
+    /** Sessions are opened one by one, and the first must still last until the end. */
+    private static final Duration TO_OPEN = Duration.ofMillis(50);
 
     @Parameters(
             arity = "0..*",
@@ -161,7 +165,10 @@ public final class BenchCommand implements Callable<Integer> {
         tell("other clients wait longer meanwhile. Ctrl-C ends it, and removes what it created");
         var group = new BenchClients(instances);
         try {
-            group.open(clients, all.plusMinutes(1), this::tell);
+            if (clients > MANY_CLIENTS) {
+                tell("to open and close " + clients + " sessions takes more time");
+            }
+            group.open(clients, all.plusMinutes(1).plus(TO_OPEN.multipliedBy(clients)), this::tell);
             return measure(wanted, group, instances.getFirst());
         } catch (InterruptedException | InterruptedIOException stopped) {
             return ExitCode.STOPPED;
