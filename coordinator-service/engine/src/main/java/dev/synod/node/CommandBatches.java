@@ -23,10 +23,14 @@ final class CommandBatches {
     /** A client that waits for so many heartbeat intervals does not notice one more. */
     private static final int HEARTBEATS_OF_A_LONG_WAIT = 10;
 
+    /** With rarer heartbeats, nothing is postponed. An embedded cluster has them, and a test may stop its clock. */
+    private static final Duration LONGEST_DELAY = Duration.ofMillis(500);
+
     private final ForwardedCommands forwarded;
     private final PendingCommands own;
     private final AppliedState state;
     private final Duration longWait;
+    private final boolean postpones;
 
     /** If the ballot ends, they count as proposed and not chosen. So their nodes send them again. */
     private final ArrayDeque<EncodedCommand> postponed = new ArrayDeque<>();
@@ -39,6 +43,7 @@ final class CommandBatches {
         this.own = own;
         this.state = state;
         longWait = settings.heartbeat().multipliedBy(HEARTBEATS_OF_A_LONG_WAIT);
+        postpones = settings.heartbeat().compareTo(LONGEST_DELAY) <= 0;
     }
 
     ForwardedCommands forwarded() {
@@ -86,7 +91,7 @@ final class CommandBatches {
                 return false;
             }
         }
-        return !isOverdue;
+        return postpones && !isOverdue;
     }
 
     private boolean onlyQueues(EncodedCommand command) {
