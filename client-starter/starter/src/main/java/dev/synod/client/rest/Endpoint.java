@@ -42,7 +42,7 @@ final class Endpoint {
     private final TraceHeader trace;
     private final CircuitBreaker breaker;
 
-    /** The connections of the requests that wait for a change. */
+    /** The connections of the requests that wait for an answer, except keep-alives. */
     private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
 
     /** Whether a request without a wait has timed out since the last answer. */
@@ -92,7 +92,7 @@ final class Endpoint {
     }
 
     /**
-     * Ends the requests that wait here, if this coordinator has stalled: it would not tell them of a change either.
+     * Ends the requests that wait here, if this coordinator has stalled: it would not answer them either.
      * Call this when another coordinator has answered in its place, so that they can go there.
      */
     void endWaitsIfStalled() {
@@ -161,7 +161,7 @@ final class Endpoint {
     private HttpAnswer exchange(ApiRequest request, Optional<String> context) throws IOException {
         var message = request(request, context);
         var pooled = connections.take(address);
-        if (request.mayWait()) {
+        if (!request.isKeepAlive()) {
             waiting.add(pooled.connection());
         }
         boolean isWhole = false;
@@ -175,7 +175,7 @@ final class Endpoint {
                     answer.header("synod-context"),
                     answer.header("retry-after"));
         } finally {
-            boolean isOpen = !request.mayWait() || waiting.remove(pooled.connection());
+            boolean isOpen = request.isKeepAlive() || waiting.remove(pooled.connection());
             if (isWhole && isOpen) {
                 connections.giveBack(pooled);
             } else {

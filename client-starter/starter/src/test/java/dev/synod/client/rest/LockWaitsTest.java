@@ -66,6 +66,7 @@ class LockWaitsTest {
 
         private final HttpServer server;
         private final BlockingQueue<HttpExchange> waiting = new LinkedBlockingQueue<>();
+        private final BlockingQueue<HttpExchange> ignored = new LinkedBlockingQueue<>();
         private final BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
         private final AtomicInteger toCut = new AtomicInteger();
         private final AtomicInteger answered = new AtomicInteger();
@@ -89,6 +90,8 @@ class LockWaitsTest {
             } else if (!isFrozen) {
                 answered.incrementAndGet();
                 answer(exchange, SESSION);
+            } else {
+                ignored.add(exchange);
             }
         }
 
@@ -202,6 +205,23 @@ class LockWaitsTest {
         answer(second.waiting.take(), HELD);
 
         assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
+    /** Otherwise all who wait for its lock wait for its timeout too. */
+    @Test
+    void aReleaseFollowsTheKeepAlivesAwayFromAFrozenCoordinator() throws Exception {
+        var first = new Coordinator();
+        var usual = RestSettings.of(List.of(first.address(), new Coordinator().address()));
+        var client = new RestSynodClient(new RestSettings(
+                usual.endpoints(), usual.connectTimeout(), Duration.ofHours(1), usual.keepAliveTimeout(),
+                usual.patience(), usual.access(), usual.trace()));
+        first.isFrozen = true;
+        var release = threads.submit(() -> client.release("ledger", "h"));
+        first.ignored.take();
+
+        client.keepAlive("p@7");
+
+        assertThat(release).succeedsWithin(Duration.ofSeconds(10));
     }
 
     @Test
