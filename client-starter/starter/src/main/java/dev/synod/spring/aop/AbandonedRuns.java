@@ -49,7 +49,9 @@ public final class AbandonedRuns {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
-    private static final int AT_ONCE = 4;
+
+    /** Each run keeps its thread until it ends, and further runs wait for one. */
+    private static final int AT_ONCE = 100;
 
     /** How many earlier events a process reads at least when it starts. */
     private static final int LOOK_BACK = 10_000;

@@ -49,6 +49,7 @@ class TakeOversTest {
     private final Told told = new Told();
     private final StoppedTimers timers = new StoppedTimers();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private CompletableFuture<String> workEnds = CompletableFuture.completedFuture("done");
 
     @Test
     void anAbandonedRunIsRunHereAndItsOutcomeRecorded() {
@@ -60,6 +61,22 @@ class TakeOversTest {
             assertThat(calls).containsExactly("nightly");
             assertThat(cluster.story).containsExactly("claimed nightly", "succeeded nightly");
             assertThat(cluster.runs).containsOnlyKeys(now);
+        });
+    }
+
+    @Test
+    void longRunsDoNotHoldUpTheOthers() {
+        workEnds = new CompletableFuture<>();
+
+        with(() -> {
+            try {
+                for (int run = 0; run < 40; run++) {
+                    told.abandoned("nightly", now.minusSeconds(run));
+                }
+                AnnotationsTest.await(() -> calls.size() == 40);
+            } finally {
+                workEnds.complete("done");
+            }
         });
     }
 
@@ -178,7 +195,7 @@ class TakeOversTest {
                 .withBean(FakeCluster.class, () -> cluster)
                 .withBean(Timers.class, () -> timers)
                 .withBean(Events.class, () -> told)
-                .withBean(Jobs.class, () -> new Jobs(calls))
+                .withBean(Jobs.class, () -> new Jobs(calls, workEnds))
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
                 .run(context -> {
                     context.getBean(AbandonedRuns.class).start();
@@ -209,15 +226,18 @@ class TakeOversTest {
     static class Jobs {
 
         private final List<String> calls;
+        private final CompletableFuture<String> workEnds;
 
-        Jobs(List<String> calls) {
+        Jobs(List<String> calls, CompletableFuture<String> workEnds) {
             this.calls = calls;
+            this.workEnds = workEnds;
         }
 
         @OncePerCluster("nightly")
         @Scheduled(cron = "0 0 2 * * *")
         public void nightly() {
             calls.add(CurrentLease.current().orElseThrow().name());
+            workEnds.join();
         }
     }
 
