@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -282,9 +283,10 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         try {
             var session = client.keepAlive(kept.session());
             confirm(kept, sent);
+            var holds = session.holds().stream().map(held -> held.hold()).collect(Collectors.toSet());
             // These leases existed before the request and are missing in the answer: an operator has broken them.
             had.stream()
-                    .filter(lease -> !lease.isIn(session))
+                    .filter(lease -> !lease.isIn(holds))
                     .forEach(lease -> lease.lose("it was taken away in the cluster"));
             kept.late().removals(session, client).forEach(removal -> executor.execute(() -> removeQuietly(removal)));
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);

@@ -1,9 +1,9 @@
 package dev.synod.client;
 
-import dev.synod.api.Session;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** A lease that belongs to a session. It ends once: it is either lost or released, never both. */
@@ -53,8 +53,8 @@ class SessionLease implements Lease {
         end.onLost(action);
     }
 
-    /** Whether the session in Synod's answer still contains this lease. */
-    boolean isIn(Session session) {
+    /** Whether a session that has the holds with these ids still has this lease. */
+    boolean isIn(Set<String> holds) {
         return true;
     }
 

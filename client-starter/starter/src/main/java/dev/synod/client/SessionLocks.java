@@ -5,7 +5,6 @@ import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.ProblemType;
-import dev.synod.api.Session;
 import dev.synod.client.LockOptions.Mode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -35,6 +34,7 @@ public final class SessionLocks implements Locks {
     private final SessionKeeper keeper;
     private final Timers timers;
     private final Executor executor;
+    private final LockQueues queues;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     public SessionLocks(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor) {
@@ -42,6 +42,7 @@ public final class SessionLocks implements Locks {
         this.keeper = keeper;
         this.timers = timers;
         this.executor = executor;
+        queues = new LockQueues(timers);
     }
 
     @Override
@@ -66,6 +67,10 @@ public final class SessionLocks implements Locks {
 
     private Optional<HeldLock> take(Wanted wanted, Duration wait) {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
+        return queues.inTurn(wanted.name(), Timers.finite(wait), () -> takeUntil(wanted, end));
+    }
+
+    private Optional<HeldLock> takeUntil(Wanted wanted, long end) {
         while (true) {
             var left = left(end);
             var active = keeper.require(left);
@@ -312,8 +317,8 @@ public final class SessionLocks implements Locks {
         }
 
         @Override
-        boolean isIn(Session session) {
-            return session.holds().stream().anyMatch(held -> held.hold().equals(acquired.hold));
+        boolean isIn(Set<String> holds) {
+            return holds.contains(acquired.hold);
         }
 
         @Override
