@@ -327,9 +327,10 @@ final class ClusterMaintenance {
         }
     }
 
-    /** A node that cannot keep up, or does not know its cluster yet, stays silent. Readers then choose another. */
+    /** A node that cannot keep up, or has no snapshot to give, stays silent. Readers then choose another. */
     private boolean canFeed() {
-        return consensus.isPresiding() || (!snapshots.lacksRoom() && consensus.configuration().hasDisks());
+        return consensus.isPresiding()
+                || (!snapshots.lacksRoom() && consensus.configuration().hasDisks() && digests.difference().isEmpty());
     }
 
     void onElsewhere(NodeId from, PeerMessage.Elsewhere elsewhere, long now) {
@@ -349,6 +350,8 @@ final class ClusterMaintenance {
         if (!isObserver(from)) {
             reports.onReport(from, report, now);
             consensus.patience().otherSyncsTake(report.syncNanos(), now);
+        } else if (!consensus.isPresiding()) {
+            return;
         }
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since

@@ -102,6 +102,11 @@ final class SnapshotSender {
                 .map(Shipping::snapshot);
     }
 
+    /** Whether the peer was sent the first part of the snapshot in memory. */
+    boolean wasOffered(NodeId peer) {
+        return shipping.filter(sent -> sent.offered().contains(peer)).isPresent();
+    }
+
     void forget() {
         shipping = Optional.empty();
     }

@@ -22,7 +22,7 @@ final class SnapshotService {
     /** Heartbeat intervals without a part, after which the node cancels the download. A slow link needs seconds. */
     static final int HEARTBEATS_TO_GIVE_UP = 100;
 
-    /** Heartbeat intervals until a voter with a wrong state is sent the right one again. */
+    /** Heartbeat intervals until a node with a wrong state is sent the right one again. */
     private static final int HEARTBEATS_TO_REPAIR = 100;
 
     /** Heartbeat intervals until the next attempt, if the disk was full. */
@@ -304,13 +304,15 @@ final class SnapshotService {
         return difference.isPresent() && !isMarked && last.isAbove(Slot.ZERO);
     }
 
-    /** Sends the right state to a voter whose state is wrong, from time to time until it has one. */
-    void repair(NodeId voter, long now) {
+    /** Sends the right state to a node whose state is wrong, from time to time until it has one. */
+    void repair(NodeId peer, long now) {
         boolean isDue = repairedAt.filter(at -> now - at < HEARTBEATS_TO_REPAIR * heartbeat).isEmpty();
         if (isDue && !sender.isSending() && !busy && !loading) {
             repairedAt = Optional.of(now);
             sender.forget();
-            shipNew(voter); // so that the voter still has all decrees after it
+            shipNew(peer); // so that the peer still has all decrees after it
+        } else if (!isDue && !loading && !sender.wasOffered(peer)) {
+            sender.offer(peer, now); // many observers may need it
         }
     }
 

@@ -9,6 +9,7 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.NodeSettings.Ledger;
 import dev.synod.node.NodeSettings.Limits;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.VoterSet;
@@ -157,6 +158,55 @@ class StateDigestsTest {
         work(7);
         table.advance(Duration.ofSeconds(5));
         table.all().forEach(node -> assertThat(node.status().ready()).isTrue());
+    }
+
+    /** Each repair pauses the president, and the next one begins 10 s later. */
+    @Test
+    void manyObserversThatDifferShareARepair() {
+        var observers = List.of(11, 12, 13, 14, 15, 16);
+        observers.forEach(observer -> table.start(new NodeId(observer)));
+        table.advance(Duration.ofSeconds(5));
+        observers.forEach(this::loseState);
+        work(1);
+        table.advance(Duration.ofSeconds(10));
+        assertThat(observers).allMatch(observer -> table.node(observer).status().storage().stateDiffers());
+
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(25));
+
+        assertThat(observers).allMatch(observer -> table.node(observer).status().ready() && sessions(observer) == 1);
+    }
+
+    /** It could not give them a snapshot. */
+    @Test
+    void aNodeThatDiffersTakesNoReaders() {
+        var different = table.others(table.president()).getFirst().status().self();
+        loseState(different.number());
+        work(table.president().status().self().number());
+        var news = new ArrayList<PeerMessage>();
+        table.others(table.node(different.number())).forEach(node -> table.silence(node.status().self()));
+        table.lose(message -> message instanceof PeerMessage.PresidentNews && news.add(message));
+
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+        var follow = new PeerMessage.Follow(Slot.ZERO, Optional.empty(), Optional.empty(), levels, SMALL.capacity());
+        table.node(different.number()).received(new NodeId(8), follow);
+        table.advance(Duration.ofMillis(100));
+
+        assertThat(news).isEmpty();
+    }
+
+    @Test
+    void anObserverCannotMakeAFollowerEncodeItsState() {
+        var parts = new ArrayList<PeerMessage>();
+        table.lose(message -> message instanceof PeerMessage.Part && parts.add(message));
+        var invented = Optional.of(new StateDigest(new Slot(100), 1));
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+
+        table.others(table.president()).getFirst()
+                .received(new NodeId(7), new PeerMessage.Report(0, levels, invented, invented, SMALL.capacity()));
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(parts).isEmpty();
     }
 
     @Test

@@ -26,7 +26,7 @@ final class MessageReceiver {
         take(from, messages, message -> true);
     }
 
-    /** As {@link #take}, for a node that is not a member: drops everything but questions. */
+    /** As {@link #take}, for a node that is not a member: drops everything but questions and its report. */
     void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages) {
         take(from, messages, message -> isQuestion(from, message));
     }
