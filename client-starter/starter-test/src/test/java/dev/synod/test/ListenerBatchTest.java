@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Does a listener that is behind move its cursor seldom enough to catch up, and often enough to repeat little? */
 @Timeout(120)
@@ -73,6 +76,24 @@ class ListenerBatchTest {
             one.close();
 
             assertThat(town.booked()).containsExactly(1L, 2L, 3L, 4L);
+        }
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aFailedMoveDoesNotHideAFailedCall(CapturedOutput output) {
+        try (var town = new Town()) {
+            var one = town.starts("one");
+            one.meanwhile(event -> {
+                if (event.sequence() == 2) {
+                    one.cutOff();
+                    throw new IllegalStateException("the till is empty");
+                }
+            });
+
+            town.publish(town.session("a"), 2);
+
+            assertThat(output).contains("the till is empty");
         }
     }
 

@@ -33,6 +33,9 @@ import java.util.Optional;
  */
 public interface SynodClient {
 
+    /** The most events that one request can read. */
+    int LARGEST_PAGE = 1_000;
+
     Session open(OpenSessionRequest request, String idempotencyKey);
 
     Session keepAlive(String session);
@@ -68,7 +71,7 @@ public interface SynodClient {
 
     /** Up to 1,000 events after a sequence number. If there are none, waits for the first, at most {@code wait}. */
     default List<Event> events(String topic, long after, Duration wait) {
-        return events(topic, after, 1_000, wait);
+        return events(topic, after, LARGEST_PAGE, wait);
     }
 
     /** The same with at most {@code limit} events, 1 to 1,000. */

@@ -27,7 +27,9 @@ import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.springframework.http.HttpMethod;
 
@@ -35,10 +37,15 @@ import org.springframework.http.HttpMethod;
 public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private static final Duration OPENING = Duration.ofSeconds(2);
+    private static final int USUAL_PAGE = 100;
+    private static final long PAGE_CHARACTERS = 2_000_000;
 
     private final Json json = new Json();
     private final RestSettings settings;
     private final Endpoints endpoints;
+
+    /** The next limit for each topic whose reader is behind. */
+    private final Map<String, Integer> largerPages = new ConcurrentHashMap<>();
 
     public RestSynodClient(RestSettings settings) {
         this.settings = settings;
@@ -170,10 +177,27 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         return List.of(json.read(answer, Event[].class));
     }
 
+    /** Asks for more than 100 events only after a page of small ones: an answer is in memory several times. */
+    @Override
+    public List<Event> events(String topic, long after, Duration wait) {
+        var answer = pollEvents(topic, after, largerPages.getOrDefault(topic, USUAL_PAGE), wait);
+        var events = json.read(answer, EventPage.class).events();
+        if (events.size() < USUAL_PAGE) {
+            largerPages.remove(topic);
+        } else {
+            long fitting = PAGE_CHARACTERS * events.size() / answer.body().length();
+            largerPages.put(topic, (int) Math.max(USUAL_PAGE, Math.min(LARGEST_PAGE, fitting)));
+        }
+        return events;
+    }
+
     @Override
     public List<Event> events(String topic, long after, int limit, Duration wait) {
-        var path = "/v1/topics/{topic}/events?after={after}&wait={wait}&limit=" + limit;
-        return json.read(poll(path, wait, topic, after), EventPage.class).events();
+        return json.read(pollEvents(topic, after, limit, wait), EventPage.class).events();
+    }
+
+    private HttpAnswer pollEvents(String topic, long after, int limit, Duration wait) {
+        return poll("/v1/topics/{topic}/events?after={after}&wait={wait}&limit=" + limit, wait, topic, after);
     }
 
     @Override

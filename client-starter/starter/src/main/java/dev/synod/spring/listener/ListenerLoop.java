@@ -85,20 +85,30 @@ final class ListenerLoop {
         try {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
             CausalContextHolder.with(CausalContext.EMPTY, () -> {
-                try {
-                    read();
-                } finally {
-                    dependencies.cursor().flush(reader);
-                }
+                read();
+                dependencies.cursor().flush(reader);
                 return true;
             });
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
             position = OptionalLong.empty();
+            flushAfterFailure();
             if (goesOn()) {
                 pauses.pause(failures.next(failed));
             } else {
                 LOG.debug("listener {} has stopped reading", listener.name(), failed);
             }
+        }
+    }
+
+    /** So that a successor does not repeat the events before the failed one. */
+    private void flushAfterFailure() {
+        try {
+            CausalContextHolder.with(CausalContext.EMPTY, () -> {
+                dependencies.cursor().flush(reader);
+                return true;
+            });
+        } catch (RuntimeException | Error failedToo) {
+            LOG.debug("listener {} cannot move its cursor", listener.name(), failedToo);
         }
     }
 

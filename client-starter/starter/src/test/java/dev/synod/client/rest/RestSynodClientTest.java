@@ -55,6 +55,7 @@ class RestSynodClientTest {
     private final List<String> keys = Collections.synchronizedList(new ArrayList<>());
     private final List<String> contexts = Collections.synchronizedList(new ArrayList<>());
     private final List<String> traces = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> targets = Collections.synchronizedList(new ArrayList<>());
     private final ConcurrentLinkedQueue<Reply> script = new ConcurrentLinkedQueue<>();
     private final HttpServer server = started();
 
@@ -75,6 +76,7 @@ class RestSynodClientTest {
         var context = exchange.getRequestHeaders().getFirst("Synod-Context");
         contexts.add(context == null ? "none" : context);
         traces.addAll(exchange.getRequestHeaders().getOrDefault("traceparent", List.of()));
+        targets.add(exchange.getRequestURI().toString());
         exchange.getRequestBody().readAllBytes();
         var reply = script.poll();
         if (reply == null || reply.status == 0) {
@@ -114,6 +116,25 @@ class RestSynodClientTest {
 
     private RestSynodClient client(Duration patience) {
         return new RestSynodClient(settings().withPatience(patience));
+    }
+
+    @Test
+    void onlyAReaderThatIsBehindSmallEventsAsksForLargePages() {
+        try (var reader = new RestSynodClient(settings())) {
+            for (var page : List.of(page(100, 10), page(100, 30_000), page(100, 10), page(99, 10), page(0, 0))) {
+                script.add(page);
+                reader.events("orders", 0, Duration.ZERO);
+            }
+        }
+
+        assertThat(targets).map(target -> target.replaceAll(".*limit=", ""))
+                .containsExactly("100", "1000", "100", "1000", "100");
+    }
+
+    private static Reply page(int events, int characters) {
+        var event = "{\"sequence\":1,\"position\":1,\"causes\":[],\"data\":\"" + "x".repeat(characters) + "\"}";
+        var all = String.join(",", Collections.nCopies(events, event));
+        return new Reply(200, "{\"next\":1,\"events\":[" + all + "]}");
     }
 
     @Test
