@@ -14,6 +14,8 @@ import java.util.Optional;
 /** Reads topics from the replicated state, and older events from the archive. */
 final class EventReader {
 
+    private static final int MOST_SEARCHES = 8;
+
     private final NodeClient node;
     private final Optional<EventArchive> archive;
 
@@ -88,17 +90,32 @@ final class EventReader {
 
     /** Returns the state's answer, or reads the archive if the state no longer stores the events. */
     private Answer<Found> older(EventSelection wanted, Answer<Found> newest, RequestContext request) {
-        boolean isOlder = newest instanceof Answer.Done<Found> done && done.value() instanceof Found.Trimmed;
-        if (archive.isEmpty() || !isOlder) {
+        if (archive.isEmpty() || !isTrimmed(newest)) {
             return newest;
         }
         try {
-            var old = archive.get()
-                    .page(wanted.topic(), wanted.after().orElseThrow(), wanted.filter(), wanted.limit());
-            return node.read(Consistency.LOCAL, state -> wanted.behind(old, state), request);
+            return search(archive.get(), wanted, request);
         } catch (ArchiveUnavailableException unavailable) {
             return node.read(Consistency.LOCAL, state -> new Found.ArchiveUnavailable(), request);
         }
+    }
+
+    /** During a long search, more events may move from the state to the archive. These are searched next. */
+    private Answer<Found> search(EventArchive kept, EventSelection wanted, RequestContext request) {
+        long searched = wanted.after().orElseThrow();
+        for (int round = 0; round < MOST_SEARCHES; round++) {
+            var old = kept.page(wanted.topic(), searched, wanted.filter(), wanted.limit());
+            var answer = node.read(Consistency.LOCAL, state -> wanted.behind(old, state), request);
+            if (!isTrimmed(answer) || old.next().isPresent() || old.through() == searched) {
+                return answer;
+            }
+            searched = old.through();
+        }
+        throw new ArchiveUnavailableException("the topic grows faster than the archive can be searched");
+    }
+
+    private static boolean isTrimmed(Answer<Found> answer) {
+        return answer instanceof Answer.Done<Found> done && done.value() instanceof Found.Trimmed;
     }
 
     Result<EventBatch> result(Answer<Found> answer, RequestContext request) {

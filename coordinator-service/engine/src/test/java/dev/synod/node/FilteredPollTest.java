@@ -7,9 +7,13 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.service.EventArchive;
+import dev.synod.service.EventArchive.Page;
 import dev.synod.service.EventBatch;
+import dev.synod.service.EventFilter;
 import dev.synod.service.EventJson;
 import dev.synod.service.EventService;
 import dev.synod.service.EventsRequest;
@@ -17,8 +21,10 @@ import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,17 +83,83 @@ class FilteredPollTest {
                 Result.Failed.class, failed -> assertThat(failed.problem().status()).isEqualTo(410));
     }
 
+    @Test
+    void goesOnInTheArchiveIfTheTopicWasTrimmedDuringItsSearch() {
+        var page = page(pollArchive(after -> {
+            if (after == 0) {
+                publishSixOthers();
+                publish("mine");
+            }
+            return new Page(List.of(), after == 0 ? 9 : 15, Optional.empty());
+        }));
+
+        assertThat(page.events()).extracting(StampedEvent::sequence).containsExactly(16L);
+    }
+
+    @Test
+    void asksToTryAgainIfItNeverCatchesUpWithTheArchive() {
+        var result = pollArchive(after -> {
+            publishSixOthers();
+            return new Page(List.of(), after + 6, Optional.empty());
+        });
+
+        assertThat(result).isInstanceOfSatisfying(
+                Result.Failed.class, failed -> assertThat(failed.problem().status()).isEqualTo(503));
+    }
+
+    @Test
+    void failsIfTheArchiveEndsBeforeTheTopicBegins() {
+        var result = pollArchive(after -> new Page(List.of(), 2, Optional.empty()));
+
+        assertThat(result).isInstanceOfSatisfying(
+                Result.Failed.class, failed -> assertThat(failed.problem().status()).isEqualTo(410));
+    }
+
+    /** Polls from the beginning, when the topic has only the events 7 to 9. */
+    private Result<EventBatch> pollArchive(LongFunction<Page> pages) {
+        publishSixOthers();
+        var request = new RequestContext(EMPTY, new TableWaiter(table, () -> {}));
+        return poll(table.president(), "0", Optional.of(new Pages(pages)), request);
+    }
+
+    private record Pages(LongFunction<Page> pages) implements EventArchive {
+
+        @Override
+        public Page page(TopicName topic, long after, EventFilter filter, int limit) {
+            return pages.apply(after);
+        }
+
+        @Override
+        public List<StampedEvent> after(TopicName topic, long sequence, EventFilter filter, int limit) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<StampedEvent> find(Collection<EventId> ids) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<StampedEvent> knowing(StampedEvent event, int limit) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
     private Result<EventBatch> poll(@Nullable String after, Runnable meanwhile) {
         return poll(table.president(), after, new RequestContext(EMPTY, new TableWaiter(table, meanwhile)));
     }
 
     /** Waits up to a second for the key "mine" in the topic "orders". */
     static Result<EventBatch> poll(Node node, @Nullable String after, RequestContext request) {
+        return poll(node, after, Optional.empty(), request);
+    }
+
+    private static Result<EventBatch> poll(
+            Node node, @Nullable String after, Optional<EventArchive> archive, RequestContext request) {
         Optional<String> any = Optional.empty();
         var wanted = new EventsRequest(
                 Optional.ofNullable(after), any, Optional.of("1s"), any, Optional.of("mine"), any, any, any, any);
-        return new EventService(new NodeClient(node), new UnusedJson(), Optional.empty())
-                .read("orders", wanted, request);
+        return new EventService(new NodeClient(node), new UnusedJson(), archive).read("orders", wanted, request);
     }
 
     private static EventBatch page(Result<EventBatch> result) {
