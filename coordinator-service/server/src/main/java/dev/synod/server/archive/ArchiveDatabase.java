@@ -23,9 +23,9 @@ final class ArchiveDatabase implements AutoCloseable {
     private static final String HISTORY = "synod_archive_schema";
 
     /** One for the writer, the others for concurrent readers. */
-    private static final int CONNECTIONS = 5;
+    static final int CONNECTIONS = 5;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
     /** Ends transactions of a process that was suspended, so that they cannot block the process that takes over. */

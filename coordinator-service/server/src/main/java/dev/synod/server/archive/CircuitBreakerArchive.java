@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private final ArchiveSettings settings;
     private final Function<StampedEvent, String> json;
     private final CircuitBreaker breaker = CircuitBreaker.of("archive", RULES);
+    private final Semaphore readers = new Semaphore(ArchiveDatabase.CONNECTIONS - 1, true);
     private volatile Optional<Archive> archive = Optional.empty();
     private volatile Optional<String> failure = Optional.empty();
     private boolean told;
@@ -65,11 +68,29 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     /**
      * Reads the archive in the caller's thread. Any thread may call this.
      *
-     * @throws ArchiveUnavailableException if the database fails or is not open yet
+     * @throws ArchiveUnavailableException if the database fails, is not open yet, or has too many readers
      */
     public <T> T ask(Function<ArchiveReader, T> question) {
         var open = archive.orElseThrow(() -> new ArchiveUnavailableException("the archive is not open yet"));
-        return guarded(() -> question.apply(open.reader()));
+        awaitTurn();
+        try {
+            return guarded(() -> question.apply(open.reader()));
+        } finally {
+            readers.release();
+        }
+    }
+
+    /** Leaves a connection to the writer. A reader that waits in vain does not count as a failure of the database. */
+    private void awaitTurn() {
+        long patience = failure().isPresent() ? 0 : ArchiveDatabase.PATIENCE.toMillis();
+        try {
+            if (!readers.tryAcquire(patience, TimeUnit.MILLISECONDS)) {
+                throw new ArchiveUnavailableException("the archive has too many readers");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ArchiveUnavailableException("interrupted while waiting for the archive", interrupted);
+        }
     }
 
     @Override

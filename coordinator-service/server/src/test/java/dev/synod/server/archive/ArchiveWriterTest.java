@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,29 @@ class ArchiveWriterTest {
         started(nowhere, source);
 
         Await.until("the state is told", SOON, () -> source.told.equals(Optional.of(Position.ZERO)));
+    }
+
+    @Test
+    void slowReadersLeaveAConnectionToTheWriter() {
+        var end = new CompletableFuture<String>();
+        var results = new ArrayList<CompletableFuture<String>>();
+        try (var archive = new CircuitBreakerArchive(own(), Story::json)) {
+            archive.use(Archive::reached);
+            try {
+                for (int number = 0; number < 8; number++) {
+                    results.add(CompletableFuture.supplyAsync(
+                            () -> archive.ask(reader -> end.join()), Thread::startVirtualThread));
+                }
+                Await.until("four of them are refused", SOON, () ->
+                        results.stream().filter(CompletableFuture::isCompletedExceptionally).count() == 4);
+
+                assertThat(archive.failure()).isEmpty();
+                assertThat(archive.use(Archive::reached)).isEqualTo(Position.ZERO);
+            } finally {
+                end.complete("read");
+            }
+            assertThat(archive.page(Story.topic(1), 0, EventFilter.ALL, 1).events()).isEmpty();
+        }
     }
 
     @Test
