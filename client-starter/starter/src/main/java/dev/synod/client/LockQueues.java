@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  *
  * <p>It is a fair semaphore for each name. The JDK's would not follow the {@link Timers} of a test.
  */
+@SuppressWarnings("UndefinedEquals") // a CompletableFuture equals only itself
 final class LockQueues {
 
     /** Fewer than the smallest node lets wait. */
