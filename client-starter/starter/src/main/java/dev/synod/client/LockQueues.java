@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
@@ -48,7 +47,7 @@ final class LockQueues {
         var waiters = enter(lock, turn);
         try {
             if (!turn.isDone()) {
-                await(turn, wait);
+                timers.await(turn, wait, () -> turn.complete(null));
             }
             return request.get();
         } finally {
@@ -65,17 +64,6 @@ final class LockQueues {
             waiters.withoutPlace.add(turn);
         }
         return waiters;
-    }
-
-    private void await(CompletableFuture<Void> turn, Duration wait) {
-        var timer = timers.after(wait, () -> turn.complete(null));
-        try {
-            timers.await(turn);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof SynodException interrupted ? interrupted : e;
-        } finally {
-            timer.cancel();
-        }
     }
 
     private synchronized void leave(String lock, Waiters waiters, CompletableFuture<Void> turn) {

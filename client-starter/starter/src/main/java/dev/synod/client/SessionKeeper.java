@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -164,15 +163,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             openFirst();
             waiting = opened.copy();
         }
-        var timer = timers.after(patience, () -> waiting.completeExceptionally(new SynodException.Unavailable(
+        return timers.await(waiting, patience, () -> waiting.completeExceptionally(new SynodException.Unavailable(
                 "no session with Synod within " + patience.toMillis() + " ms: " + lastFailure)));
-        try {
-            return timers.await(waiting);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof SynodException none ? none : e;
-        } finally {
-            timer.cancel();
-        }
     }
 
     /** As {@link #require(Duration)}, with the patience of the settings. */

@@ -41,6 +41,23 @@ public interface Timers {
         }
     }
 
+    /**
+     * Waits for a future, at most for {@code limit}.
+     *
+     * @param atLimit completes the future, normally or not
+     * @throws SynodException if the future fails with one, or if the thread is interrupted
+     */
+    default <T> T await(CompletableFuture<T> ready, Duration limit, Runnable atLimit) {
+        var timer = after(limit, atLimit);
+        try {
+            return await(ready);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof SynodException known ? known : e;
+        } finally {
+            timer.cancel();
+        }
+    }
+
     /** A scheduled task. */
     interface Timer {
 

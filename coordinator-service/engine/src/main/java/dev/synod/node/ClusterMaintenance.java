@@ -162,15 +162,12 @@ final class ClusterMaintenance {
     private void report() {
         boolean isDue = consensus.isVoter()
                 ? heartbeats % HEARTBEATS_TO_REPORT == 0
-                : heartbeats % HEARTBEATS_TO_COMPARE == 0 && digests.last().isPresent() && isObserver(settings.self());
+                : heartbeats % HEARTBEATS_TO_COMPARE == 0 && digests.last().isPresent()
+                        && !consensus.configuration().isMember(settings.self());
         if (isDue) {
             var report = report(digests.last(), digests.difference());
             consensus.presidency().ifPresent(presidency -> ports.transport().send(presidency.node(), report));
         }
-    }
-
-    private boolean isObserver(NodeId node) {
-        return !consensus.configuration().members().containsKey(node);
     }
 
     private PeerMessage.Report report(Optional<StateDigest> last, Optional<StateDigest> difference) {
@@ -347,7 +344,7 @@ final class ClusterMaintenance {
     }
 
     void onReport(NodeId from, PeerMessage.Report report, long now) {
-        if (!isObserver(from)) {
+        if (consensus.configuration().isMember(from)) {
             reports.onReport(from, report, now);
             consensus.patience().otherSyncsTake(report.syncNanos(), now);
         } else if (!consensus.isPresiding()) {

@@ -84,7 +84,7 @@ final class MembershipChanges {
     private Passed add(NodeId node, String address, Predicate<NodeId> inTouch) {
         var now = consensus.configuration();
         return now.membersAt(address)
-                .filter(other -> !now.members().containsKey(node) && inTouch.test(other))
+                .filter(other -> !now.isMember(node) && inTouch.test(other))
                 .findFirst()
                 .map(other -> Passed.not("node " + other + " runs at " + address + ". Give the address of node " + node
                         + " instead: its host and its synod.peer.port"))
@@ -118,7 +118,7 @@ final class MembershipChanges {
     private Passed replace(NodeId node, Member member, Predicate<NodeId> inTouch) {
         var now = consensus.configuration();
         var replaced = member.replaces().orElseThrow();
-        if (now.members().containsKey(node)) {
+        if (now.isMember(node)) {
             return Passed.now();
         }
         var abandoned = now.joining().filter(joining -> !inTouch.test(joining)
@@ -126,7 +126,7 @@ final class MembershipChanges {
         if (abandoned.isPresent()) {
             return remove(abandoned.get(), inTouch); // its disk was lost too. The node that asks will ask again
         }
-        if (!now.members().containsKey(replaced)) {
+        if (!now.isMember(replaced)) {
             return Passed.not("node " + replaced + " cannot be replaced, because it is not a member; members are "
                     + now.members().keySet());
         }
@@ -138,7 +138,7 @@ final class MembershipChanges {
 
     private Passed remove(NodeId node, Predicate<NodeId> inTouch) {
         var now = consensus.configuration();
-        if (!now.members().containsKey(node)) {
+        if (!now.isMember(node)) {
             return Passed.now();
         }
         if (now.joining().equals(Optional.of(node)) && !proposed && consensus.isSettled()) {

@@ -68,7 +68,7 @@ final class MemoryLimit {
 
     /** Says how much heap this member lacks, if that keeps it from voting. */
     Optional<String> obstacle() {
-        boolean isMember = consensus.configuration().members().containsKey(settings.self());
+        boolean isMember = consensus.configuration().isMember(settings.self());
         return isMember && !consensus.isVoter()
                 ? obstacle(settings.self(), settings.limits().capacity())
                 : Optional.empty();

@@ -220,7 +220,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private boolean isMember(NodeId node) {
-        return consensus.configuration().members().containsKey(node);
+        return consensus.configuration().isMember(node);
     }
 
     // ---- from peers

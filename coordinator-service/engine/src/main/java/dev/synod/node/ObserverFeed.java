@@ -163,7 +163,7 @@ final class ObserverFeed {
     /** Returns the nodes to redirect to; empty if the sender may learn here. */
     private Map<NodeId, String> elsewhere(NodeId from, Predicate<NodeId> inTouch) {
         var others = new TreeMap<NodeId, String>();
-        if (consensus.configuration().members().containsKey(from)) {
+        if (consensus.configuration().isMember(from)) {
             return others; // a joining member learns from the president, which lets it vote
         }
         if (consensus.isPresiding()) {

@@ -133,7 +133,7 @@ final class ObserverSync {
     }
 
     private boolean isMember() {
-        return consensus.configuration().members().containsKey(settings.self());
+        return consensus.configuration().isMember(settings.self());
     }
 
     /**

@@ -48,6 +48,6 @@ final class Replacement {
     }
 
     private boolean isNew(Configuration cluster) {
-        return !cluster.members().containsKey(settings.self()) && !cluster.removed().contains(settings.self());
+        return !cluster.isMember(settings.self()) && !cluster.removed().contains(settings.self());
     }
 }

@@ -179,7 +179,7 @@ final class SnapshotSender {
             return;
         }
         boolean isFree = learner.filter(member -> !member.node().equals(peer)).isEmpty();
-        boolean isAwaited = consensus.configuration().members().containsKey(peer) && !stalled.contains(peer);
+        boolean isAwaited = consensus.configuration().isMember(peer) && !stalled.contains(peer);
         if (offset == 0 && isFree && isAwaited) {
             learner = Optional.of(new LearningMember(peer, snapshot.through(), snapshot.bytes().length, now));
         }

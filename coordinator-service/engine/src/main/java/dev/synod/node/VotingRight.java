@@ -228,7 +228,7 @@ final class VotingRight {
      * knows that the change is in force.
      */
     private boolean isKnown() {
-        return (paxos.isPresiding() || configurations().anyMatch(members -> members.members().containsKey(self)))
+        return (paxos.isPresiding() || configurations().anyMatch(members -> members.isMember(self)))
                 && configurations().allMatch(members -> !members.isVoter(self) || members.isVoter(self, disk));
     }
 

@@ -49,6 +49,11 @@ public record Configuration(int level, SortedMap<NodeId, Member> members, Sorted
         return new VoterSet(voting, disks);
     }
 
+    /** Whether {@code node} votes, or was added to vote later. An observer is no member. */
+    public boolean isMember(NodeId node) {
+        return members.containsKey(node);
+    }
+
     public boolean isVoter(NodeId node) {
         var member = members.get(node);
         return member != null && member.votes();

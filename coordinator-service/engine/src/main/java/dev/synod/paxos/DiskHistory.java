@@ -98,7 +98,7 @@ public final class DiskHistory {
 
     /** A member that is being removed still votes in the slots before its removal. */
     private boolean isMember() {
-        return paxos.configuration().members().containsKey(self.node())
+        return paxos.configuration().isMember(self.node())
                 || paxos.governing().isVoter(self.node());
     }
 

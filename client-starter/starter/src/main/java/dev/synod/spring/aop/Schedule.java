@@ -27,10 +27,11 @@ sealed interface Schedule {
      * no earlier one is.
      */
     default boolean isRecent(Instant time, Instant now) {
+        if (!time.isBefore(now.minus(Duration.ofHours(1)))) {
+            return true;
+        }
         var next = time.plus(period(time));
-        return !now.isAfter(next)
-                || !now.isAfter(next.plus(period(next)))
-                || !time.isBefore(now.minus(Duration.ofHours(1)));
+        return !now.isAfter(next) || !now.isAfter(next.plus(period(next)));
     }
 
     /** Whether a call for this firing comes so late that the application has made it itself, not the scheduler. */

@@ -1,9 +1,9 @@
 package dev.synod.spring.listener;
 
+import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -48,15 +48,12 @@ final class ReaderPauses {
             }
             pause = over;
         }
-        var timer = timers.after(delay, () -> over.complete(null));
         try {
-            timers.await(over);
-        } catch (CompletionException failed) {
+            timers.await(over, delay, () -> over.complete(null));
+        } catch (SynodException.Unavailable failed) {
             if (!Thread.interrupted()) { // an interrupt was meant for a call that has returned
                 throw failed;
             }
-        } finally {
-            timer.cancel();
         }
     }
 

@@ -35,7 +35,7 @@ public final class MemberProblems implements ProblemService.Source {
         var status = node.get();
         var cluster = status.membership().configuration();
         var unknown = named.stream()
-                .filter(id -> !cluster.members().containsKey(id) && !cluster.removed().contains(id))
+                .filter(id -> !cluster.isMember(id) && !cluster.removed().contains(id))
                 .sorted()
                 .toList();
         if (unknown.isEmpty() || !status.ready()) { // a node that is behind may not know the newest members

@@ -163,7 +163,7 @@ final class Handshake {
 
     /** Refuses an observer with a member's id. It would get no answers, and its stream would end the member's. */
     Optional<Refusal> takenId(Wire.Greeting greeting) {
-        return greeting.getRole() == Wire.Role.OBSERVER && members.contains(new NodeId(greeting.getFrom()))
+        return greeting.getRole() == Wire.Role.OBSERVER && isMember(new NodeId(greeting.getFrom()))
                 ? refused(Reason.ID_OF_A_MEMBER, "node " + greeting.getFrom() + " is an observer, but has the id of a"
                         + " member. Leave out synod.node.id on the observer")
                 : Optional.empty();
