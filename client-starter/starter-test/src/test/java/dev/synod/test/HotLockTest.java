@@ -39,18 +39,22 @@ class HotLockTest {
     }
 
     private List<CompletableFuture<Boolean>> waiters(int count, Duration wait) {
+        return waiters("hot", count, wait);
+    }
+
+    private List<CompletableFuture<Boolean>> waiters(String name, int count, Duration wait) {
         return IntStream.range(0, count)
                 .mapToObj(number -> {
-                    var result = CompletableFuture.supplyAsync(() -> use(wait), synod.executor());
+                    var result = CompletableFuture.supplyAsync(() -> use(name, wait), synod.executor());
                     synod.advance(Duration.ZERO);
                     return result;
                 })
                 .toList();
     }
 
-    private boolean use(Duration wait) {
+    private boolean use(String name, Duration wait) {
         threads.add(Thread.currentThread());
-        var held = locks.tryAcquire("hot", wait);
+        var held = locks.tryAcquire(name, wait);
         held.ifPresent(lock -> served.add(Thread.currentThread()));
         held.ifPresent(HeldLock::close);
         return held.isPresent();
@@ -74,6 +78,23 @@ class HotLockTest {
 
         assertThat(all).allMatch(result -> result.getNow(false));
         assertThat(served).as("those in the cluster's queue").startsWith(threads.subList(0, 64).toArray(Thread[]::new));
+    }
+
+    @Test
+    void manySuchLocksShareThePlacesAndGiveThemBack() {
+        var names = IntStream.range(0, 20).mapToObj(number -> "hot-" + number).toList();
+        var holders = names.stream().map(synod::otherTakesLock).toList();
+        var all = names.stream().flatMap(name -> waiters(name, 52, MINUTE).stream()).toList();
+
+        assertThat(synod.waiting()).isBetween(128, 128 + 2 * names.size());
+        assertThat(waiters("free", 3, MINUTE)).allMatch(result -> result.getNow(false));
+        holders.getLast().close();
+        assertThat(served).as("while the other locks keep their places").hasSize(3 + 52);
+
+        holders.subList(0, 19).forEach(SynodControl.Other::close);
+        assertThat(all).allMatch(result -> result.getNow(false));
+        waiters(70, MINUTE);
+        assertThat(synod.waiting()).isEqualTo(64);
     }
 
     @Test

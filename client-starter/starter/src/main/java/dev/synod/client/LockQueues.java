@@ -12,16 +12,21 @@ import java.util.function.Supplier;
  * Limits how many threads of this process wait in the cluster for one lock. The others wait here for a place, oldest
  * first. Otherwise one lock could use up the session's 1,000 holds, and the node's places for requests that wait.
  *
- * <p>It is a fair semaphore for each name. The JDK's would not follow the {@link Timers} of a test.
+ * <p>All locks share the places. A lock gets one more only if it has fewer than are still free: so one lock gets half,
+ * and two get a third each (Choudhury and Hahne, "Dynamic Queue Length Thresholds for Shared-Memory Packet Switches").
  */
 @SuppressWarnings("UndefinedEquals") // a CompletableFuture equals only itself
 final class LockQueues {
 
-    /** Fewer than the smallest node lets wait. */
-    private static final int PLACES = 64;
+    /** Half of them are fewer than the smallest node lets wait. */
+    private static final int PLACES = 128;
+
+    /** Each lock gets so many even if none is free, so that no thread waits for those of another lock. */
+    private static final int FEWEST = 2;
 
     private final Timers timers;
     private final Map<String, Waiters> byLock = new HashMap<>();
+    private int taken;
 
     LockQueues(Timers timers) {
         this.timers = timers;
@@ -57,12 +62,8 @@ final class LockQueues {
 
     private synchronized Waiters enter(String lock, CompletableFuture<Void> turn) {
         var waiters = byLock.computeIfAbsent(lock, first -> new Waiters());
-        if (waiters.withPlace < PLACES) {
-            waiters.withPlace++;
-            turn.complete(null);
-        } else {
-            waiters.withoutPlace.add(turn);
-        }
+        waiters.withoutPlace.add(turn);
+        admit(waiters);
         return waiters;
     }
 
@@ -70,12 +71,22 @@ final class LockQueues {
         if (waiters.withoutPlace.remove(turn)) {
             return;
         }
-        if (!waiters.withoutPlace.isEmpty()) {
-            var oldest = waiters.withoutPlace.iterator().next();
-            waiters.withoutPlace.remove(oldest);
-            oldest.complete(null);
-        } else if (--waiters.withPlace == 0) {
+        waiters.withPlace--;
+        taken--;
+        admit(waiters);
+        if (waiters.withPlace == 0) {
             byLock.remove(lock);
+        }
+    }
+
+    private void admit(Waiters waiters) {
+        var oldest = waiters.withoutPlace.iterator();
+        while (oldest.hasNext() && waiters.withPlace < Math.max(FEWEST, PLACES - taken)) {
+            var turn = oldest.next();
+            oldest.remove();
+            waiters.withPlace++;
+            taken++;
+            turn.complete(null);
         }
     }
 }
