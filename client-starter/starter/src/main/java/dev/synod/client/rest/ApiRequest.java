@@ -42,6 +42,11 @@ record ApiRequest(
         return path.equals(KEEP_ALIVE);
     }
 
+    /** Whether the request has a {@link RequestWindow}. Nothing may delay a release or a keep-alive. */
+    boolean mayBeDelayed() {
+        return !isRead() && !method.equals(HttpMethod.DELETE) && !isKeepAlive();
+    }
+
     /** The path with its variables, encoded. */
     String target() {
         var target = new StringBuilder(path.length() + 40);

@@ -8,9 +8,12 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * All coordinators of the settings. A request goes to the preferred one, then to each of the others, and then again,
@@ -33,14 +36,20 @@ final class Endpoints {
     private final ConnectionPool connections;
     private final List<Endpoint> endpoints;
     private final Json json;
+    private final Supplier<RequestWindow> newWindow;
+
+    /** One for each path, so that a burst of one kind of request delays no other kind. */
+    private final Map<String, RequestWindow> windows = new ConcurrentHashMap<>();
+
     private volatile int preferred;
 
-    Endpoints(RestSettings settings, Json json) {
+    Endpoints(RestSettings settings, Json json, Supplier<RequestWindow> newWindow) {
         connections = new ConnectionPool(settings);
         endpoints = settings.endpoints().stream()
                 .map(address -> new Endpoint(address, connections, settings))
                 .toList();
         this.json = json;
+        this.newWindow = newWindow;
     }
 
     /** Closes all idle connections. */
@@ -60,7 +69,7 @@ final class Endpoints {
 
     private static HttpAnswer settled(Rounds round) {
         try {
-            var answer = Retry.decorateSupplier(RETRY, round::once).get();
+            var answer = Retry.decorateSupplier(RETRY, round::inTurn).get();
             answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
             return answer;
         } catch (NotSettledException interrupted) {
@@ -109,7 +118,7 @@ final class Endpoints {
         private final Function<Duration, ApiRequest> again;
         private final Optional<String> context;
         private final long begin = System.nanoTime();
-        private boolean isRetry;
+        private boolean isLate;
 
         /** The last attempt that may have taken effect. */
         private Optional<SynodException.UnknownOutcome> open = Optional.empty();
@@ -120,8 +129,30 @@ final class Endpoints {
             this.context = context;
         }
 
+        HttpAnswer inTurn() {
+            if (!request.mayBeDelayed()) {
+                return once();
+            }
+            var window = windows.computeIfAbsent(request.path(), first -> newWindow.get());
+            try (var place = window.enter(nanosLeft()).orElseThrow(this::notSent)) {
+                isLate |= place.hasWaited();
+                return once();
+            }
+        }
+
+        private RuntimeException notSent() {
+            var why = Thread.currentThread().isInterrupted()
+                    ? "interrupted while waiting"
+                    : "this process has more requests than Synod answers in time; send fewer at once";
+            return end(new SynodException.Unavailable(why), Duration.ZERO);
+        }
+
+        private long nanosLeft() {
+            return request.patience().plus(request.waitAtMost()).toNanos() - (System.nanoTime() - begin);
+        }
+
         /** Sends the request to each coordinator once. If none settles it, throws the last failure. */
-        HttpAnswer once() {
+        private HttpAnswer once() {
             SynodException last = null;
             var pause = Duration.ZERO;
             int first = preferred;
@@ -151,8 +182,8 @@ final class Endpoints {
         }
 
         private ApiRequest attempt() {
-            if (!isRetry) {
-                isRetry = true;
+            if (!isLate) {
+                isLate = true;
                 return request;
             }
             var left = request.waitAtMost().minusNanos(System.nanoTime() - begin);
@@ -194,8 +225,7 @@ final class Endpoints {
             } else if (open.isPresent()) {
                 said = new SynodException.UnknownOutcome(String.valueOf(last.getMessage()), last);
             }
-            var limit = request.patience().plus(request.waitAtMost());
-            boolean isTime = System.nanoTime() - begin < limit.toNanos();
+            boolean isTime = nanosLeft() > 0;
             return isTime && !Thread.currentThread().isInterrupted() ? new NotSettledException(said, pause) : said;
         }
     }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.http.HttpMethod;
 
 /** Sends requests to Synod's REST API: to the coordinators of one cluster, or to a sidecar. */
@@ -48,8 +49,12 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     private final Map<String, Integer> largerPages = new ConcurrentHashMap<>();
 
     public RestSynodClient(RestSettings settings) {
+        this(settings, RequestWindow::standard);
+    }
+
+    RestSynodClient(RestSettings settings, Supplier<RequestWindow> windows) {
         this.settings = settings;
-        endpoints = new Endpoints(settings, json);
+        endpoints = new Endpoints(settings, json, windows);
     }
 
     /** Closes the idle connections. A later request makes a new one. */

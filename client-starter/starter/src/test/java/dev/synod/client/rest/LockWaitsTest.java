@@ -130,6 +130,29 @@ class LockWaitsTest {
     }
 
     @Test
+    void aFullWindowDelaysOnlyItsKindOfRequestAndThatCountsAsWaiting() throws Exception {
+        var only = new Coordinator();
+        var client = new RestSynodClient(
+                RestSettings.of(List.of(only.address())), () -> new RequestWindow(1, Duration.ofHours(1)));
+        var unused = acquireInBackground(client);
+        var first = only.waiting.take();
+        var second = RequestWindowTest.waiting(() -> acquire(client));
+
+        client.release("till", "h");
+        client.keepAlive("p@7");
+        client.transferLead("reports", "q");
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> acquire(client)).isInstanceOf(SynodException.Unavailable.class);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(only.waiting).isEmpty();
+
+        answer(first, HELD);
+        answer(only.waiting.take(), HELD);
+        assertThat(second.get().fencingToken()).contains(9L);
+        assertThat(only.waits.take()).isGreaterThan(only.waits.take());
+    }
+
+    @Test
     void aKeepAliveIsSentEvenIfTheLastRequestsGotNoAnswer() throws IOException {
         var only = new Coordinator();
         var client = client(only);
