@@ -14,6 +14,8 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
@@ -29,21 +31,30 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReactorCalls {
 
-    /** How many subscriptions may wait for Synod at the same time. Further ones wait for a thread first. */
+    /** How many subscriptions may wait for Synod in platform threads. Further ones wait for a thread first. */
     private static final int MOST_WAITING = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
 
     private static final int IDLE_SECONDS = 60;
+
+    /** From this Java on, a virtual thread that waits in a monitor blocks no other (JEP 491). */
+    private static final int WITHOUT_PINNING = 24;
 
     /**
      * The threads in which subscriptions wait for a lease. Reactor's shared ones are only ten for each core. If waiters
      * took them all, the holder could neither finish its work nor release the lock for which they wait.
      */
-    private static final Scheduler WAITING = waitingThreads();
+    private static final Scheduler WAITING =
+            Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads() : platformThreads();
 
     private ReactorCalls() {}
 
+    private static Scheduler virtualThreads() {
+        var threads = new VirtualThreadTaskExecutor("synod-waits-");
+        return Schedulers.fromExecutorService(new ExecutorServiceAdapter(threads), "synod-waits");
+    }
+
     /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
-    private static Scheduler waitingThreads() {
+    private static Scheduler platformThreads() {
         var threads = new CustomizableThreadFactory("synod-waits-");
         threads.setDaemon(true);
         var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
