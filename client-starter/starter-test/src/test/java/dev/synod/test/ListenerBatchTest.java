@@ -34,6 +34,27 @@ class ListenerBatchTest {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void onlyAListenerThatIsFarBehindWarnsAndOnlyOnce(CapturedOutput output) {
+        try (var town = new Town()) {
+            var session = town.session("a");
+            town.starts("one", event -> {
+                throw new IllegalStateException("not yet");
+            });
+            for (int batch = 0; batch < 10; batch++) {
+                town.publish(session, 500);
+            }
+            town.advance(Duration.ofMinutes(1));
+            assertThat(output).doesNotContain("events behind");
+
+            town.publish(session, 1);
+            town.advance(Duration.ofMinutes(3));
+
+            assertThat(output).containsOnlyOnce("listener ledger is more than 5000 events behind");
+        }
+    }
+
+    @Test
     void slowCallsMoveTheCursorWhenTheIntervalIsOver() {
         try (var town = new Town()) {
             town.starts("one", event -> {

@@ -34,6 +34,7 @@ final class ListenerLoop {
     private final TopicBounds bounds;
     private final ReaderPauses pauses;
     private final DeliveryRetries failures;
+    private final LagWarning lag;
 
     /** Written only by the reading thread. */
     private volatile OptionalLong position = OptionalLong.empty();
@@ -49,6 +50,7 @@ final class ListenerLoop {
         bounds = new TopicBounds(dependencies.events(), listener.topic());
         pauses = new ReaderPauses(dependencies.timers());
         failures = new DeliveryRetries(listener, dependencies.retries());
+        lag = new LagWarning(listener, dependencies);
     }
 
     /** Reads in this thread until {@link #end}, or until the lead is lost. */
@@ -136,7 +138,9 @@ final class ListenerLoop {
             return List.of();
         }
         try {
-            return dependencies.events().after(listener.topic(), passed, POLL);
+            var page = dependencies.events().after(listener.topic(), passed, POLL);
+            lag.check(passed, page.size());
+            return page;
         } finally {
             pauses.leave();
         }
