@@ -196,11 +196,11 @@ final class ConsensusDriver {
     // ---- snapshots
 
     /**
-     * Compacts the journal to a stored snapshot, and forgets the decrees up to {@code truncated}. Call this only at the
-     * end of a turn. Returns false if the disk is full.
+     * Compacts a persistent journal to a stored snapshot, and forgets the decrees up to {@code truncated}. Call this
+     * only at the end of a turn. Returns false if the disk is full.
      */
     boolean compactTo(Slot through, Slot truncated) {
-        boolean isCompacted = compactTo(through);
+        boolean isCompacted = !ports.journal().isPersistent() || compactTo(through);
         if (isCompacted) {
             paxos.truncate(through, truncated);
         }

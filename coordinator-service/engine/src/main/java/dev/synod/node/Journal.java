@@ -20,7 +20,7 @@ public interface Journal extends AutoCloseable {
 
     /**
      * Whether the data survives a restart of the process. If not, the node never votes, even as a member: it would
-     * forget its promises (invariant P1A).
+     * forget its promises (invariant P1A). Such a journal need not keep snapshots.
      */
     default boolean isPersistent() {
         return true;

@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A journal in memory. It keeps a snapshot and no records, and is lost with the process. After a restart the node is
- * empty and needs a new id.
+ * A journal in memory. It keeps no records, and is lost with the process. After a restart the node is empty and needs a
+ * new id. That of an observer keeps no snapshot either: it would take as much memory as the state.
  */
 public final class MemoryJournal implements Journal {
 
@@ -70,14 +70,14 @@ public final class MemoryJournal implements Journal {
 
     @Override
     public boolean storeSnapshot(Snapshot snapshot) {
-        kept = Optional.of(snapshot);
+        kept = isPersistent ? Optional.of(snapshot) : Optional.empty();
         return true;
     }
 
     @Override
     public boolean compactTo(Slot through, List<Persist> records) {
         inUse = kept.filter(snapshot -> snapshot.through().equals(through));
-        if (inUse.isEmpty()) {
+        if (isPersistent && inUse.isEmpty()) {
             throw new IllegalStateException("no snapshot through " + through + " was kept");
         }
         kept = Optional.empty();

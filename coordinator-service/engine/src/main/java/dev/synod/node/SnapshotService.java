@@ -13,6 +13,8 @@ import java.util.function.Function;
  *
  * <p>A background thread writes out the state. At the end of a turn the journal is then compacted to the snapshot.
  * Spec: {@code MultiPaxos.tla}, actions Truncate and Install.
+ *
+ * <p>An observer never starts from a snapshot. So it only truncates its ledger, and encodes its state if a peer asks.
  */
 final class SnapshotService {
 
@@ -163,11 +165,17 @@ final class SnapshotService {
             return;
         }
         long now = ports.clock().nanos();
-        if (isDue(settings.limits().ledger().slots() / 2) && mayTake(now)) {
+        boolean takes = isDue(settings.limits().ledger().slots() / 2) && mayTake(now);
+        if (takes) {
             take(now);
-        } else {
+        }
+        if (!takes || !isPersistent()) {
             encoder.digest(checksum -> digested.accept(new StateDigest(slot, checksum)));
         }
+    }
+
+    private boolean isPersistent() {
+        return ports.journal().isPersistent();
     }
 
     private boolean isCompared(Slot slot) {
@@ -185,7 +193,9 @@ final class SnapshotService {
             busy = kept.isPresent();
             isOwnUnstored = kept.isEmpty();
         };
-        if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
+        if (!isPersistent()) {
+            stored.accept(Optional.of(consensus.delivery().last()));
+        } else if (needsMark()) { // a mark must not wait for other decrees. The right state replaces this snapshot soon
             background.run(() -> ports.journal().snapshot().flatMap(old -> keep(marked(old, mark))), stored);
         } else {
             encoder.snapshot(consensus.metadata(), mark, made -> background.run(() -> keep(made), stored));
@@ -301,7 +311,7 @@ final class SnapshotService {
 
     /** Whether the snapshot in use must be stored again with a mark, so that the node knows it after a restart. */
     private boolean needsMark() {
-        return difference.isPresent() && !isMarked && last.isAbove(Slot.ZERO);
+        return difference.isPresent() && !isMarked && last.isAbove(Slot.ZERO) && isPersistent();
     }
 
     /** Sends the right state to a node whose state is wrong, from time to time until it has one. */
@@ -366,7 +376,7 @@ final class SnapshotService {
             loading = true;
             background.run(() -> ports.journal().snapshot(), loaded -> {
                 loading = false;
-                loaded.filter(snapshot -> !restored.equals(Optional.of(snapshot.through())))
+                loaded.filter(snapshot -> isPersistent() && !restored.equals(Optional.of(snapshot.through())))
                         .ifPresentOrElse(snapshot -> sender.offer(peer, snapshot, now), () -> shipNew(peer));
             });
         }

@@ -22,6 +22,7 @@ public final class ReplayableJournal implements Journal {
     private int unsynced;
     private boolean isFull;
     private boolean compacts = true;
+    private boolean isPersistent = true;
     private Optional<Executor> thread = Optional.empty();
     private int roomForSnapshots = Integer.MAX_VALUE;
     private UnaryOperator<Snapshot> distortion = UnaryOperator.identity();
@@ -54,6 +55,16 @@ public final class ReplayableJournal implements Journal {
     /** From now on it stores something else than its node wants. */
     void distort(UnaryOperator<Snapshot> other) {
         distortion = other;
+    }
+
+    /** From now on it says that it is lost with the process, as an observer's is. */
+    void makeTransient() {
+        isPersistent = false;
+    }
+
+    @Override
+    public boolean isPersistent() {
+        return isPersistent;
     }
 
     /** Whether there is room for more records. */

@@ -146,6 +146,7 @@ class StateDigestsTest {
         table.start(new NodeId(8));
         table.advance(Duration.ofSeconds(5));
         loseState(7);
+        List.of(7, 8).forEach(observer -> table.journal(new NodeId(observer)).makeTransient());
         work(1);
         table.advance(Duration.ofSeconds(5));
 
@@ -167,6 +168,7 @@ class StateDigestsTest {
         observers.forEach(observer -> table.start(new NodeId(observer)));
         table.advance(Duration.ofSeconds(5));
         observers.forEach(this::loseState);
+        observers.forEach(observer -> table.journal(new NodeId(observer)).makeTransient());
         work(1);
         table.advance(Duration.ofSeconds(10));
         assertThat(observers).allMatch(observer -> table.node(observer).status().storage().stateDiffers());

@@ -140,8 +140,18 @@ class OpenedJournalTest {
     }
 
     @Test
-    void anObserverRemembersNothingButItsNewestSnapshot() {
+    void anObserverKeepsNoSnapshot() {
         var journal = MemoryJournal.ofObserver();
+
+        assertThat(journal.storeSnapshot(new Snapshot(new Slot(7), new byte[] {1}))).isTrue();
+        assertThat(journal.compactTo(new Slot(7), List.of())).isTrue();
+
+        assertThat(journal.snapshot()).isEmpty();
+    }
+
+    @Test
+    void anEmbeddedNodeRemembersNothingButItsNewestSnapshot() {
+        var journal = MemoryJournal.ofSingleNode();
         var snapshot = new Snapshot(new Slot(7), new byte[] {1});
         assertThat(journal.storeSnapshot(snapshot)).isTrue();
         assertThat(journal.snapshot()).isEmpty();

@@ -1,0 +1,61 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.name.LockName;
+import dev.synod.node.NodeSettings.Ledger;
+import dev.synod.node.NodeSettings.Limits;
+import dev.synod.paxos.FeatureLevel;
+import dev.synod.paxos.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** An observer has little memory and no disk, so it encodes its state only for others. */
+class ObserverSnapshotsTest {
+
+    private static final Duration WITHIN = Duration.ofSeconds(5);
+    private static final NodeId OBSERVER = new NodeId(7);
+    private static final Limits SMALL = new Limits(
+            20_000, 512, 64, 20_000, new Ledger(100, 1L << 20, 50), 1, Limits.STANDARD.messages());
+
+    private final Table table = new Table(3, 3, SMALL);
+
+    /** It begins with a voter's snapshot. */
+    ObserverSnapshotsTest() {
+        table.openSession();
+        work();
+        table.start(OBSERVER);
+        table.journal(OBSERVER).makeTransient();
+        table.advance(WITHIN);
+    }
+
+    private void work() {
+        for (int i = 0; i < 330; i++) {
+            table.wait(table.president().submit(new Command.BreakLock(new LockName("a")), WITHIN));
+        }
+        table.advance(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void itTruncatesItsLedgerWithoutASnapshotAndMakesOneIfAPeerAsks() {
+        var first = table.journal(OBSERVER).snapshot().orElseThrow();
+        work();
+        var observer = table.node(OBSERVER.number());
+        assertThat(observer.status().storage().lastSnapshot().number()).isGreaterThan(first.through().number() + 200);
+        assertThat(table.journal(OBSERVER).snapshot()).containsSame(first);
+
+        var parts = new ArrayList<PeerMessage.Part>();
+        table.lose(message -> message instanceof PeerMessage.Part part && parts.add(part));
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+        observer.received(
+                new NodeId(8),
+                new PeerMessage.Follow(first.through(), Optional.empty(), Optional.empty(), levels, SMALL.capacity()));
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(parts.getFirst().bytes()).isEqualTo(table.wait(table.president().snapshot()).bytes());
+    }
+}
