@@ -4,10 +4,13 @@ import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
-/** A snapshot that a peer sends in parts, in order. */
+/** A snapshot that a peer sends in parts, in order. While they come quickly, several are on their way. */
 final class SnapshotDownload {
 
     /** The largest snapshot in bytes. It must fit in one array. */
@@ -20,6 +23,11 @@ final class SnapshotDownload {
     private final Slot through;
     private final long leastPatience;
     private final long size;
+
+    /** When the parts on their way were asked for, oldest first. */
+    private final ArrayDeque<Long> asked = new ArrayDeque<>();
+
+    private int window = 1;
     private byte[] bytes;
     private int received;
     private long lastAt;
@@ -57,9 +65,13 @@ final class SnapshotDownload {
         return through;
     }
 
-    /** Whether the sender now offers a newer snapshot. It keeps only one, so the rest of this one will never come. */
-    boolean isReplacedBy(NodeId peer, Part part) {
-        return peer.equals(from) && part.offset() == 0 && part.through().isAbove(through);
+    /**
+     * Whether to begin again with the snapshot that this part offers. The sender keeps only one, so after a newer one
+     * the rest of this one will never come. A preferred peer's is taken only if that loses little time.
+     */
+    boolean isReplacedBy(NodeId peer, Part part, boolean isPreferred) {
+        boolean isCheap = received < size / 2 && patience == leastPatience;
+        return part.offset() == 0 && (peer.equals(from) ? part.through().isAbove(through) : isPreferred && isCheap);
     }
 
     /** Adds a part if it is the next one. Returns whether it was. */
@@ -82,18 +94,41 @@ final class SnapshotDownload {
             }
             System.arraycopy(part.bytes(), 0, bytes, received, part.bytes().length);
             received += part.bytes().length;
+            adjustWindow(part, now);
             setPatience(2 * (now - askedAt));
             askedAt = now;
         }
         return next;
     }
 
+    /** On a slow link, more parts would only delay the other messages. */
+    private void adjustWindow(Part part, long now) {
+        if (asked.isEmpty() || part.bytes().length != SnapshotSender.PART_BYTES) {
+            closeWindow();
+        } else {
+            boolean isQuick = now - asked.remove() < leastPatience / 4;
+            window = Math.clamp(window + (isQuick ? 1L : -1L), 1, SnapshotSender.PARTS_IN_A_TURN);
+        }
+    }
+
+    private void closeWindow() {
+        asked.clear();
+        window = 1;
+    }
+
     boolean isWhole() {
         return received == size;
     }
 
-    AskPart ask() {
-        return new AskPart(through, received);
+    /** Returns the requests to send now. */
+    List<AskPart> ask(long now) {
+        var requests = new ArrayList<AskPart>();
+        long offset = received + (long) asked.size() * SnapshotSender.PART_BYTES;
+        for (; asked.size() < window && offset < size; offset += SnapshotSender.PART_BYTES) {
+            asked.add(now);
+            requests.add(new AskPart(through, offset));
+        }
+        return requests;
     }
 
     /**
@@ -104,6 +139,7 @@ final class SnapshotDownload {
     boolean mustRepeat(long now) {
         boolean isDue = now - askedAt > patience;
         if (isDue) {
+            closeWindow();
             askedAt = now;
             setPatience(2 * patience);
         }

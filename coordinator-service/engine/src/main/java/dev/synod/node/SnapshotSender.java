@@ -20,8 +20,8 @@ final class SnapshotSender {
     /** Bytes in one part of a snapshot. The limit keeps loops responsive. */
     static final int PART_BYTES = 128 * 1024;
 
-    /** For one peer, which usually asks for one at a time. Each part is a copy. */
-    private static final int PARTS_IN_A_TURN = 4;
+    /** For one peer, which asks for at most so many at a time. Each part is a copy. */
+    static final int PARTS_IN_A_TURN = 4;
 
     /** Heartbeat intervals until a node that asks for truncated decrees again gets the offer again. */
     private static final int HEARTBEATS_FOR_FIRST_PART = 40;

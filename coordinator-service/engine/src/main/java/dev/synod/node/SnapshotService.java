@@ -410,7 +410,10 @@ final class SnapshotService {
             offer = Optional.of(new Offer(from, part.through()));
             return;
         }
-        arrival = arrival.filter(coming -> !coming.isReplacedBy(from, part));
+        // The president keeps decrees for a member, and slows down clients, by the progress that it sees.
+        boolean isPreferred = consensus.configuration().isMember(settings.self())
+                && consensus.presidency().filter(ballot -> ballot.node().equals(from)).isPresent();
+        arrival = arrival.filter(coming -> !coming.isReplacedBy(from, part, isPreferred));
         if (arrival.isEmpty()) {
             arrival = SnapshotDownload.begin(from, part, HEARTBEATS_TO_REPEAT * heartbeat, now);
         }
@@ -419,9 +422,13 @@ final class SnapshotService {
                 arrival = Optional.empty();
                 store(coming.snapshot());
             } else {
-                ports.transport().send(from, coming.ask());
+                ask(coming, now);
             }
         });
+    }
+
+    private void ask(SnapshotDownload coming, long now) {
+        coming.ask(now).forEach(request -> ports.transport().send(coming.from(), request));
     }
 
     /** The peer whose snapshot this node is fetching; empty if it fetches none. */
@@ -439,7 +446,7 @@ final class SnapshotService {
         if (silent > HEARTBEATS_TO_GIVE_UP * heartbeat || !isNeeded(coming.through())) {
             arrival = Optional.empty();
         } else if (coming.mustRepeat(now)) {
-            ports.transport().send(coming.from(), coming.ask());
+            ask(coming, now);
         }
     }
 

@@ -45,11 +45,7 @@ class SlowTransferTest {
     @Test
     void afterwardsLargeCommandsNoLongerWait() {
         var session = table.openSession();
-        var returning = table.others(table.president()).getFirst().status().self();
-        table.kill(returning);
-        for (int topic = 0; topic < 4; topic++) {
-            assertThat(table.wait(publish(session, "full" + topic, 10))).isInstanceOf(Answer.Done.class);
-        }
+        var returning = leaveAVoterBehind(session);
         table.narrow(returning, 1 << 20);
         table.start(returning);
         table.advance(Duration.ofSeconds(8));
@@ -82,6 +78,50 @@ class SlowTransferTest {
         }
         assertThat(isReadyAndVotes()).as("it still learns").isFalse();
         assertThat(large).as("large ones wait").anyMatch(answer -> !answer.isDone());
+    }
+
+    /** The president slows down clients by the progress that it sees, and once saw none for 10 s. */
+    @Test
+    void aVoterTurnsFromAFollowersSnapshotToThePresidents() {
+        var session = table.openSession();
+        var returning = leaveAVoterBehind(session);
+        var president = table.president().status().self();
+        var asked = new ArrayList<Long>();
+        table.lose(message -> message instanceof PeerMessage.AskPart ask && !asked.add(ask.offset()));
+        table.narrow(returning, 1 << 20);
+        table.cut(president, returning);
+        table.start(returning);
+        for (int step = 0; step < 200 && asked.isEmpty(); step++) {
+            table.advance(Duration.ofMillis(50));
+        }
+        long second = asked.getFirst();
+
+        table.mend(president, returning);
+        table.advance(Duration.ofSeconds(8));
+
+        assertThat(asked).as("once from each source").filteredOn(offset -> offset == second).hasSize(2);
+        assertThat(table.node(returning.number()).status().ready()).isTrue();
+    }
+
+    /** With one part in each round trip, it would not be there yet. */
+    @Test
+    void aFastLinkToAFarNodeCarriesSeveralPartsAtOnce() {
+        var returning = leaveAVoterBehind(table.openSession());
+        table.delay(Duration.ofMillis(40));
+
+        table.start(returning);
+        table.advance(Duration.ofMillis(1_500));
+
+        assertThat(table.node(returning.number()).status().storage().lastSnapshot().number()).isPositive();
+    }
+
+    private NodeId leaveAVoterBehind(SessionId session) {
+        var voter = table.others(table.president()).getFirst().status().self();
+        table.kill(voter);
+        for (int topic = 0; topic < 4; topic++) {
+            assertThat(table.wait(publish(session, "full" + topic, 10))).isInstanceOf(Answer.Done.class);
+        }
+        return voter;
     }
 
     private SessionId joinACluster() {
