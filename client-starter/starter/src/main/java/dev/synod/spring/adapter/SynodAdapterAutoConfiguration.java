@@ -5,7 +5,6 @@ import dev.synod.client.Timers;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
-import dev.synod.spring.boot.SynodProperties;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,6 +15,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Configures Synod's locks for Spring Integration and ShedLock, unless the application has its own. */
 @AutoConfiguration(after = SynodAutoConfiguration.class)
@@ -30,8 +30,9 @@ public final class SynodAdapterAutoConfiguration {
     }
 
     @Bean
-    AdapterLifecycle synodBridgeLifecycle(ObjectProvider<OwnedLock> holders, SynodProperties settings) {
-        return new AdapterLifecycle(() -> holders.stream().toList(), settings.drainTimeout());
+    AdapterWork synodAdapterWork(ObjectProvider<OwnedLock> holders) {
+        // Looked up once: the second wait of a shutdown comes while beans are destroyed.
+        return new AdapterWork(SingletonSupplier.of(() -> holders.stream().toList())::obtain);
     }
 
     /** If Spring Integration is present. */

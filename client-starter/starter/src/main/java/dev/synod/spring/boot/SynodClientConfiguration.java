@@ -32,6 +32,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -92,13 +93,16 @@ class SynodClientConfiguration {
         return keeper;
     }
 
-    @Bean
+    @Bean(SessionLifecycle.NAME)
     @ConditionalOnBean(SessionKeeper.class)
     SessionLifecycle synodSessionLifecycle(
-            SynodAdvisors advice, SynodProperties settings, SessionKeeper keeper, ApplicationContext context) {
+            SynodAdvisors advice,
+            SynodProperties settings,
+            SessionKeeper keeper,
+            ConfigurableApplicationContext context) {
         Supplier<List<URI>> endpoints = () -> context.getBean(SynodConnectionDetails.class).endpoints();
         var absence = new MissingSessionLogger(keeper, context.getBean(Timers.class), endpoints);
-        return new SessionLifecycle(advice, settings.drainTimeout(), new SessionLifecycle.Opening() {
+        return new SessionLifecycle(advice, settings.drainTimeout(), context, new SessionLifecycle.Opening() {
             @Override
             public void open() {
                 absence.begin();

@@ -2,8 +2,11 @@ package dev.synod.spring.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.client.SynodSession;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import java.util.ArrayList;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +15,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 
@@ -83,9 +85,17 @@ class SynodAdapterAutoConfigurationTest {
 
     @Test
     void workUnderLocksEndsBeforeTheSession() {
-        runner.run(context -> assertThat(
-                        context.getBean("synodBridgeLifecycle", SmartLifecycle.class).getPhase())
-                .isGreaterThan(context.getBean("synodSessionLifecycle", SmartLifecycle.class)
-                        .getPhase()));
+        var session = new CompletableFuture<SynodSession>();
+        var states = new ArrayList<SynodSession.State>();
+        OwnedLock heldForAMoment = () -> {
+            states.add(session.join().state());
+            return states.size() % 2;
+        };
+
+        runner.withBean(OwnedLock.class, () -> heldForAMoment)
+                .run(context -> session.complete(context.getBean(SynodSession.class)));
+
+        assertThat(states).as("before and after the executors").hasSize(4).doesNotContain(SynodSession.State.CLOSED);
+        assertThat(session.join().state()).isEqualTo(SynodSession.State.CLOSED);
     }
 }

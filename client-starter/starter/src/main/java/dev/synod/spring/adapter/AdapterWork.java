@@ -1,6 +1,6 @@
 package dev.synod.spring.adapter;
 
-import dev.synod.spring.boot.PhasedLifecycle;
+import dev.synod.spring.boot.SessionWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -12,36 +12,31 @@ import org.slf4j.LoggerFactory;
  * Makes a shutdown wait for work under the adapters' locks before the session is closed. Otherwise other processes
  * would get these locks while the work continues.
  */
-final class AdapterLifecycle extends PhasedLifecycle {
+final class AdapterWork implements SessionWork {
 
-    /** Just before the session is closed, which happens 1536 below the default phase. */
-    static final int PHASE = DEFAULT_PHASE - 1535;
-
-    private static final Logger LOG = LoggerFactory.getLogger(AdapterLifecycle.class);
+    private static final Logger LOG = LoggerFactory.getLogger(AdapterWork.class);
     private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
     private final Supplier<List<OwnedLock>> holders;
-    private final Duration patience;
 
-    AdapterLifecycle(Supplier<List<OwnedLock>> holders, Duration patience) {
-        super(PHASE);
+    AdapterWork(Supplier<List<OwnedLock>> holders) {
         this.holders = holders;
-        this.patience = patience;
     }
 
     @Override
-    protected void end() {
+    public boolean awaitEnd(Duration patience) {
         var all = holders.get();
         long begun = System.nanoTime();
         int held = held(all);
         while (held > 0) {
             if (System.nanoTime() - begun >= patience.toNanos() || Thread.currentThread().isInterrupted()) {
                 LOG.warn("closing the session although {} locks were still held after {}", held, patience);
-                return;
+                return false;
             }
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
             held = held(all);
         }
+        return true;
     }
 
     private static int held(List<OwnedLock> all) {

@@ -14,7 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /** Does a shutdown wait for the work under locks, and not for ever? */
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
-class AdapterLifecycleTest {
+class AdapterWorkTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -22,22 +22,19 @@ class AdapterLifecycleTest {
     void itStopsWhenAllLocksAreGivenBack(CapturedOutput output) {
         var left = new AtomicInteger(4);
         OwnedLock one = () -> left.getAndUpdate(now -> Math.max(0, now - 1));
-        var lifecycle = new AdapterLifecycle(() -> List.of(() -> 0, one), MINUTE);
-        lifecycle.start();
+        var work = new AdapterWork(() -> List.of(() -> 0, one));
 
-        lifecycle.stop();
+        assertThat(work.awaitEnd(MINUTE)).isTrue();
 
         assertThat(left).hasValue(0);
-        assertThat(lifecycle.isRunning()).isFalse();
         assertThat(output).doesNotContain("still held");
     }
 
     @Test
     void itWaitsNoLongerThanIsSaidAndThenSaysSo(CapturedOutput output) {
-        var lifecycle = new AdapterLifecycle(() -> List.of(() -> 2), Duration.ofMillis(20));
-        lifecycle.start();
+        var work = new AdapterWork(() -> List.of(() -> 2));
 
-        lifecycle.stop();
+        assertThat(work.awaitEnd(Duration.ofMillis(20))).isFalse();
 
         assertThat(output).contains("although 2 locks were still held");
     }
