@@ -14,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -325,44 +326,54 @@ public final class HttpConnection implements Closeable {
                 fields.put(header.substring(0, colon).toLowerCase(Locale.ROOT), header.substring(colon + 1).strip());
             }
         } while (status < 200); // the answer follows
-        var body = new ByteArrayOutputStream();
+        byte[] body;
         if (fields.containsKey("transfer-encoding")) {
-            copyChunks(body);
+            body = readChunks();
         } else if (fields.containsKey("content-length")) {
-            copy(Integer.parseInt(fields.getOrDefault("content-length", "0")), body);
-        } else if (status != 204 && status != 304) {
-            copyRest(body); // Synod always says how long a body is, but a proxy need not
+            body = readBytes(Integer.parseInt(fields.getOrDefault("content-length", "0")));
+        } else { // Synod always says how long a body is, but a proxy need not
+            body = status == 204 || status == 304 ? new byte[0] : readRest();
         }
         if (fields.getOrDefault("connection", "").endsWith("close")) {
             disconnect();
         }
-        return new Answer(status, fields, body.toByteArray());
+        return new Answer(status, fields, body);
     }
 
-    private void copyChunks(ByteArrayOutputStream body) throws IOException {
+    private byte[] readChunks() throws IOException {
+        var body = new ByteArrayOutputStream();
         int size;
         do {
             size = Integer.parseInt(line().split(";", 2)[0].strip(), 16);
-            copy(size, body);
+            body.writeBytes(readBytes(size));
             line(); // ends the chunk; the last one has no trailers, since the request allowed none
         } while (size > 0);
+        return body.toByteArray();
     }
 
-    private void copyRest(ByteArrayOutputStream body) throws IOException {
+    private byte[] readRest() throws IOException {
+        var body = new ByteArrayOutputStream();
         while (hasMore()) {
-            copy(end - next, body);
+            body.writeBytes(readBytes(end - next));
         }
         disconnect();
+        return body.toByteArray();
     }
 
-    private void copy(int size, ByteArrayOutputStream body) throws IOException {
-        for (int left = size; left > 0; ) {
+    /** The array grows in few steps, since a backup is large. But it does grow, since the size may be a lie. */
+    private byte[] readBytes(int size) throws IOException {
+        var bytes = new byte[Math.max(0, Math.min(size, SMALL))];
+        for (int got = 0; got < size; ) {
             fill();
-            int part = Math.min(left, end - next);
-            body.write(buffer, next, part);
+            if (got == bytes.length) {
+                bytes = Arrays.copyOf(bytes, (int) Math.min(size, 100L * got));
+            }
+            int part = Math.min(bytes.length - got, end - next);
+            System.arraycopy(buffer, next, bytes, got, part);
             next += part;
-            left -= part;
+            got += part;
         }
+        return bytes;
     }
 
     private String line() throws IOException {

@@ -1,11 +1,14 @@
 package dev.synod.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.synod.api.http.HttpConnection.Answer;
 import dev.synod.api.http.HttpConnection.Request;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -96,6 +99,23 @@ class HttpConnectionTest {
     private static void assertAnswer(Answer answer, int status, String text) {
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.text()).isEqualTo(text);
+    }
+
+    /** A backup's copies once took so much memory that the system ended the voter in the same container. */
+    @Test
+    void aLargeBodyIsInMemoryOnceAndAClaimedLengthCostsLittle() throws IOException {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        var body = "0123456789".repeat(2_000_000);
+        var whole = "HTTP/1.1 200 \r\nContent-Length: " + body.length() + "\r\nConnection: close\r\n\r\n" + body;
+        isHangingUp = true;
+        assertThatIOException().isThrownBy(() -> get("")); // loads the classes
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        var answer = get(whole);
+        assertThatIOException().isThrownBy(() -> get("HTTP/1.1 200 \r\nContent-Length: 2000000000\r\n\r\nshort"));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(body.length() * 3L / 2);
+        assertThat(answer.text().equals(body)).isTrue();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.process.ExitCode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -91,7 +92,8 @@ public final class SnapshotCommand extends InstanceCommand {
         try {
             try (var channel = FileChannel.open(beside, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 keepPermissions(file, beside);
-                Channels.newOutputStream(channel).write(snapshot);
+                // In parts, since a channel copies each write to native memory.
+                new ByteArrayInputStream(snapshot).transferTo(Channels.newOutputStream(channel));
                 channel.force(true);
             }
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
