@@ -142,10 +142,11 @@ sidecars:
   # Starts the webhook.
   enabled: false
   # CPU and memory of each sidecar. A pod can set its own by the annotations `synod.dev/memory` and `synod.dev/cpu`.
+  # A sidecar has the same state as the voters. The largest one needs a limit of 512Mi.
   # @schema {"additionalProperties": true}
   resources:
     requests: {cpu: 50m, memory: 192Mi}
-    limits: {memory: 192Mi}
+    limits: {memory: 512Mi}
   # Other clusters that pods may name in the annotation `synod.dev/cluster`: the id of each cluster and its members, for
   # example `shop.orders: 1=orders-synod-0.orders-synod-peers.shop.svc:7172`.
   # @schema {"additionalProperties": {"type": "string"}}

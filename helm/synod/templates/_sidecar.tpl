@@ -20,6 +20,7 @@ initContainers:
       - {name: SYNOD_NODE_ROLE, value: observer}
       - {name: SYNOD_CLUSTER_ID, value: {{ index . 1 | quote }}}
       - {name: SYNOD_CLUSTER_MEMBERS, value: {{ index . 2 | quote }}}
+      - {name: JAVA_OPTS, value: "-XX:MaxRAMPercentage=50"}
       # Only this pod can use the API. Kubelets and scrapers read health and metrics.
       - {name: SERVER_ADDRESS, value: "127.0.0.1"}
       - {name: SERVER_PORT, value: "7171"}

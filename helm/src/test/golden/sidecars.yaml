@@ -80,6 +80,7 @@ data:
           - {name: SYNOD_NODE_ROLE, value: observer}
           - {name: SYNOD_CLUSTER_ID, value: "shop.synod"}
           - {name: SYNOD_CLUSTER_MEMBERS, value: "1=synod-0.synod-peers.shop.svc:7172,2=synod-1.synod-peers.shop.svc:7172,3=synod-2.synod-peers.shop.svc:7172"}
+          - {name: JAVA_OPTS, value: "-XX:MaxRAMPercentage=50"}
           # Only this pod can use the API. Kubelets and scrapers read health and metrics.
           - {name: SERVER_ADDRESS, value: "127.0.0.1"}
           - {name: SERVER_PORT, value: "7171"}
@@ -114,7 +115,7 @@ data:
           seccompProfile: {type: RuntimeDefault}
         resources:
           limits:
-            memory: 192Mi
+            memory: 512Mi
           requests:
             cpu: 50m
             memory: 192Mi
@@ -150,6 +151,7 @@ data:
           - {name: SYNOD_NODE_ROLE, value: observer}
           - {name: SYNOD_CLUSTER_ID, value: "shop.orders"}
           - {name: SYNOD_CLUSTER_MEMBERS, value: "1=orders-synod-0.orders-synod-peers.shop.svc:7172"}
+          - {name: JAVA_OPTS, value: "-XX:MaxRAMPercentage=50"}
           # Only this pod can use the API. Kubelets and scrapers read health and metrics.
           - {name: SERVER_ADDRESS, value: "127.0.0.1"}
           - {name: SERVER_PORT, value: "7171"}
@@ -184,7 +186,7 @@ data:
           seccompProfile: {type: RuntimeDefault}
         resources:
           limits:
-            memory: 192Mi
+            memory: 512Mi
           requests:
             cpu: 50m
             memory: 192Mi
