@@ -124,11 +124,16 @@ final class SnapshotDownload {
     List<AskPart> ask(long now) {
         var requests = new ArrayList<AskPart>();
         long offset = received + (long) asked.size() * SnapshotSender.PART_BYTES;
-        for (; asked.size() < window && offset < size; offset += SnapshotSender.PART_BYTES) {
+        for (; asked.size() < window && offset <= lastOffset(); offset += SnapshotSender.PART_BYTES) {
             asked.add(now);
             requests.add(new AskPart(through, offset));
         }
         return requests;
+    }
+
+    /** A short last part is asked for alone: the transport lets small messages overtake large ones. */
+    private long lastOffset() {
+        return size - (asked.isEmpty() ? 1 : SnapshotSender.PART_BYTES);
     }
 
     /**
