@@ -89,10 +89,10 @@ public @interface DistributedLock {
     String lockDelay() default "0s";
 
     /**
-     * How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds. If more
-     * than 1,000 reactive or suspending calls wait at once, the others first wait for a thread, also for other locks.
-     * Only 64 calls of a process are in the cluster's queue of one lock; other processes can overtake the rest. A
-     * process may have 1,000 holds in all, including those in queues.
+     * How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds. Before
+     * Java 24, only 1,000 reactive or suspending calls wait at once; the others first wait for a thread, also for other
+     * locks. At most 64 calls of a process are in the cluster's queue of one lock, and fewer if many locks are busy;
+     * other processes can overtake the rest. A process may have 1,000 holds in all, including those in queues.
      */
     String waitAtMost() default "5s";
 

@@ -38,10 +38,12 @@ final class Endpoints {
     private final Json json;
     private final Supplier<RequestWindow> newWindow;
 
-    /** One for each path, so that a burst of one kind of request delays no other kind. */
-    private final Map<String, RequestWindow> windows = new ConcurrentHashMap<>();
+    /** One for each kind of request, so that a burst of one kind delays no other. */
+    private final Map<Kind, RequestWindow> windows = new ConcurrentHashMap<>();
 
     private volatile int preferred;
+
+    private record Kind(String path, boolean mayWait) {}
 
     Endpoints(RestSettings settings, Json json, Supplier<RequestWindow> newWindow) {
         connections = new ConnectionPool(settings);
@@ -133,7 +135,7 @@ final class Endpoints {
             if (!request.mayBeDelayed()) {
                 return once();
             }
-            var window = windows.computeIfAbsent(request.path(), first -> newWindow.get());
+            var window = windows.computeIfAbsent(new Kind(request.path(), request.mayWait()), first -> newWindow.get());
             try (var place = window.enter(nanosLeft()).orElseThrow(this::notSent)) {
                 isLate |= place.hasWaited();
                 return once();

@@ -3,18 +3,24 @@ package dev.synod.spring.boot;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
  * Opens the session before the application is ready, and closes it after the last request and the last task. Closing it
  * releases what is left.
  *
  * <p>A shutdown waits for calls under locks and for runs. If they do not end in time, it closes the session at once.
- * Otherwise tasks may still be between two such calls, so it waits again when Spring has destroyed its executors.
+ * Otherwise tasks may still be between two such calls, so the session stays for as long again, or until they end.
  */
 final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
 
@@ -23,8 +29,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
      */
     static final int PHASE = DEFAULT_PHASE - 1536;
 
-    static final String NAME = "synodSessionLifecycle";
-
+    private static final long LOOK_AGAIN_NANOS = 1_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionLifecycle.class);
 
     private final SynodAdvisors advice;
@@ -32,7 +37,8 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     private final Opening opening;
     private final ConfigurableApplicationContext context;
     private List<SessionWork> otherWork = List.of();
-    private boolean closesLater;
+    private List<ExecutorConfigurationSupport> pools = List.of();
+    private CompletableFuture<Void> lateClose = CompletableFuture.completedFuture(null);
 
     SessionLifecycle(SynodAdvisors advice, Duration patience, ConfigurableApplicationContext context, Opening opening) {
         super(PHASE);
@@ -58,22 +64,44 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     @Override
     protected void end() {
         otherWork = context.getBeanProvider(SessionWork.class).stream().toList();
-        closesLater = drain() && context.isClosed(); // a context that only stops destroys no beans
-        if (closesLater) {
-            for (var executor : context.getBeanNamesForType(Executor.class, false, false)) {
-                context.getBeanFactory().registerDependentBean(NAME, executor);
-            }
+        if (drain() && context.isClosed()) { // a context that only stops destroys no beans
+            pools = List.copyOf(context.getBeansOfType(ExecutorConfigurationSupport.class, false, false).values());
+            var later = CompletableFuture.delayedExecutor(
+                    patience.toMillis(), TimeUnit.MILLISECONDS, new SimpleAsyncTaskExecutor("synod-close-"));
+            lateClose = CompletableFuture.runAsync(this::closeLate, later);
         } else {
-            opening.close();
+            close();
         }
     }
 
+    /** Spring has stopped its executors by now. But some wait for their tasks only when they are destroyed. */
     @Override
     public void destroy() {
-        if (closesLater) {
-            drain();
-            opening.close();
+        while (!lateClose.isDone()
+                && !Thread.currentThread().isInterrupted()
+                && pools.stream().anyMatch(SessionLifecycle::isBusy)) {
+            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }
+        if (!lateClose.isDone()) {
+            drain();
+            lateClose.cancel(false);
+            close();
+        }
+    }
+
+    private static boolean isBusy(ExecutorConfigurationSupport pool) {
+        return (pool instanceof ThreadPoolTaskExecutor tasks && tasks.getActiveCount() + tasks.getQueueSize() > 0)
+                || (pool instanceof ThreadPoolTaskScheduler scheduled && scheduled.getActiveCount() > 0);
+    }
+
+    private void closeLate() {
+        LOG.warn("closing the session although the application has not stopped after {}", patience);
+        close();
+    }
+
+    /** A second caller waits for the first, since the client's threads end next. */
+    private synchronized void close() {
+        opening.close();
     }
 
     /** Returns whether all work has ended in time. */

@@ -93,7 +93,7 @@ class SynodClientConfiguration {
         return keeper;
     }
 
-    @Bean(SessionLifecycle.NAME)
+    @Bean
     @ConditionalOnBean(SessionKeeper.class)
     SessionLifecycle synodSessionLifecycle(
             SynodAdvisors advice,

@@ -31,7 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param leaderWait How long leader-only methods that are called while the application starts wait until the cluster
  *     has said who leads. After that time they are skipped.
  * @param drainTimeout How long a shutdown waits for running calls: first for leader-only methods, then for calls under
- *     locks and for scheduled runs. If these end in time, it waits again for new ones after Spring's executors.
+ *     locks and for scheduled runs. If these end in time, Spring's tasks keep the session for as long again.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(
