@@ -339,6 +339,7 @@ final class ClusterMaintenance {
         boolean isFromSource = sync.onNews(from, news, now);
         if (isFromSource) {
             consensus.observePresidency(news.presidency(), news.age());
+            sync.connect(); // before requests go to a new president
         }
         return isFromSource;
     }

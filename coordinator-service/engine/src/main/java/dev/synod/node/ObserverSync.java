@@ -8,7 +8,6 @@ import dev.synod.paxos.Member;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -177,7 +176,10 @@ final class ObserverSync {
 
     void onElsewhere(NodeId from, Elsewhere elsewhere, long now) {
         if (source.equals(Optional.of(from)) && !elsewhere.sources().isEmpty()) {
-            var others = List.copyOf(elsewhere.sources().keySet());
+            var others = new ArrayList<>(elsewhere.sources().keySet());
+            if (!silent.containsAll(others)) {
+                others.removeAll(silent); // the president may not know yet that one has ended
+            }
             var next = others.get((int) ports.random().below(others.size()));
             if (!next.equals(settings.self())) {
                 addresses.put(next, elsewhere.sources().getOrDefault(next, ""));
@@ -254,7 +256,11 @@ final class ObserverSync {
 
     void onConnectionLost(NodeId node, long now) {
         if (source.equals(Optional.of(node))) {
+            boolean hadAnswered = silent.isEmpty(); // else nodes that hang up at once would be asked without a pause
             choose(now);
+            if (hadAnswered) {
+                ask(now);
+            }
         }
     }
 
@@ -318,7 +324,7 @@ final class ObserverSync {
     }
 
     /** Tells the transport which connections this node needs now. */
-    private void connect() {
+    void connect() {
         var wanted = new TreeMap<NodeId, String>();
         var contacts = contacts();
         setMembers(contacts);

@@ -47,7 +47,7 @@ final class MessageSender {
         outbox = new Outbox(Outbox.Bounds.STANDARD, transport.dropped());
     }
 
-    /** Whether there is a stream to the peer. */
+    /** Whether there is a stream to the peer, or one is expected. */
     boolean isOpen() {
         return outbox.isOpen();
     }
@@ -73,6 +73,11 @@ final class MessageSender {
     /** Drops the waiting messages; false if there are none. Any thread may call this. */
     boolean dropWaiting() {
         return outbox.clear();
+    }
+
+    /** Keeps messages from now on, for a stream that is about to open. */
+    void expectStream() {
+        outbox.open();
     }
 
     void open(Way to) {

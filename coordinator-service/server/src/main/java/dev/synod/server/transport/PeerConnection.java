@@ -60,6 +60,9 @@ final class PeerConnection implements OutgoingStream.Events {
         this.peer = peer;
         this.address = address;
         sender = new MessageSender(transport, peer);
+        if (transport.settings().role() == TransportSettings.Role.OBSERVER) {
+            sender.expectStream(); // it connects only when it has something to send
+        }
     }
 
     PeerAddress address() {
@@ -100,7 +103,7 @@ final class PeerConnection implements OutgoingStream.Events {
 
     /** Closes the connection for good, because the peer was removed or has another address. */
     void leave() {
-        if (isOpen()) {
+        if (isOpen() && wasReached) {
             LOG.info("node={} peer={} no longer used at={}", transport.settings().self(), peer, address);
         }
         close();
@@ -125,6 +128,7 @@ final class PeerConnection implements OutgoingStream.Events {
             successor = Optional.empty();
         }
         sender.open(welcome);
+        sender.deliverSoon();
         if (outdated) {
             renewed();
         }

@@ -296,6 +296,18 @@ final class AnswerTest {
         network.await("the message", () -> observer.has(large));
     }
 
+    /** It connects only when it needs a node, so each change of the president or source once cost a repetition. */
+    @Test
+    void anObserversFirstMessageWaitsForItsConnection() throws Exception {
+        network.start(network.alone(ONE), heard);
+        var observer = network.visit(OBSERVER, new Heard());
+
+        observer.connectTo(new TreeMap<>(Map.of(ONE, network.address(ONE))));
+        observer.send(ONE, number(1));
+
+        network.await("the message", () -> heard.has(number(1)));
+    }
+
     private RawSender greeted(Wire.Role role, NodeId from) throws Exception {
         RawSender sender = new RawSender(network.at(ONE));
         sender.send(RawSender.greeting(role, from.number(), 1));
