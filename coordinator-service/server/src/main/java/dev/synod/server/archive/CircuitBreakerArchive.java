@@ -37,10 +37,17 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             .permittedNumberOfCallsInHalfOpenState(1)
             .build();
 
+    /** A reader of the largest events may take a third of this. */
+    private static final long HEAP_FOR_A_READER = 56L << 20;
+
+    /** One connection is the writer's. */
+    private static final int READERS =
+            Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_FOR_A_READER, 1, ArchiveDatabase.CONNECTIONS - 1);
+
     private final ArchiveSettings settings;
     private final Function<StampedEvent, String> json;
     private final CircuitBreaker breaker = CircuitBreaker.of("archive", RULES);
-    private final Semaphore readers = new Semaphore(ArchiveDatabase.CONNECTIONS - 1, true);
+    private final Semaphore readers = new Semaphore(READERS, true);
     private volatile Optional<Archive> archive = Optional.empty();
     private volatile Optional<String> failure = Optional.empty();
     private boolean told;

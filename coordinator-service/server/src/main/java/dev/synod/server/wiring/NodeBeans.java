@@ -134,6 +134,16 @@ class NodeBeans {
         return new NodeLifecycle(node, loop, peers, journal);
     }
 
+    /** Not on a voter, whose pauses would delay the whole cluster. */
+    @Bean
+    EarlyCollections earlyCollections(OpenedJournal opened) {
+        var collections = new EarlyCollections();
+        if (opened.plan().role() == NodeConfiguration.Role.OBSERVER) {
+            collections.start();
+        }
+        return collections;
+    }
+
     /** With an archive, the {@link ArchiveWriter} reports how far it has come instead. */
     @Bean
     @ConditionalOnMissingBean(CircuitBreakerArchive.class)

@@ -423,6 +423,21 @@ class LauncherTest {
         assertThat(synod(Map.of("role", "admin", "flags", "-x"), "lock").said()).isEqualTo("admin -x\n");
     }
 
+    /** With 64 MB, eight readers of the archive ended it. */
+    @Test
+    void theImagesSmallVoterHasMoreHeapWithADatabase() throws IOException, InterruptedException {
+        var command = Files.readString(Repository.here().root().resolve("docker/synod"));
+        Files.writeString(checkout.resolve("synod"), command);
+        tool("java", "#!/bin/sh\necho \"$*\"\n");
+        var small = Map.of("SYNOD_FOOTPRINT", "small");
+
+        assertThat(synod(small, "server").said()).contains("-Xmx64m");
+        assertThat(synod(small, "--synod.journal.url=jdbc:x").said()).contains("-Xmx128m");
+        assertThat(synod(Map.of("SYNOD_FOOTPRINT", "small", "SYNOD_ARCHIVE_URL", "h2"), "server").said())
+                .contains("-Xmx128m");
+        assertThat(synod(small, "--synod.node.role=observer").said()).contains("-jar").doesNotContain("-Xmx");
+    }
+
     @Test
     void isPlainShell() throws IOException {
         var text = Files.readString(checkout.resolve("synod"));
