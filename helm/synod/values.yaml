@@ -37,10 +37,11 @@ voters:
   # cluster has fewer machines than voters.
   apart: true
   # CPU and memory of each voter. Set no CPU limit: if it slows the president down, the others take it for dead.
+  # Half of the limit is heap. With an archive or a journal in a database, 512Mi leave no room for `kubectl exec`.
   # @schema {"additionalProperties": true}
   resources:
     requests: {cpu: 250m, memory: 512Mi}
-    limits: {memory: 512Mi}
+    limits: {memory: 768Mi}
   # Labels of the machines on which voters may run.
   # @schema {"additionalProperties": {"type": "string"}}
   nodeSelector: {}

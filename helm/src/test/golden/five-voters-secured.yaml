@@ -322,7 +322,7 @@ spec:
             preStop: {sleep: {seconds: 3}}
           resources:
             limits:
-              memory: 512Mi
+              memory: 768Mi
             requests:
               cpu: 250m
               memory: 512Mi

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,19 +43,13 @@ class ScenariosTest {
                 .isEqualTo(Chart.text(golden));
     }
 
-    /** It has the same state. With less heap, no pod's sidecar could start once the state was large. */
+    /** With less than 256 MB, no pod's sidecar could start once the state was large. */
     @Test
-    void aSidecarMayTakeAsMuchHeapAsAVoter() {
-        var manifests = Manifests.read(Chart.rendered("sidecars"));
-        var voter = manifests.one(StatefulSet.class).getSpec().getTemplate().getSpec().getContainers().getFirst();
-        var options = voter.getEnv().stream().filter(variable -> variable.getName().equals("JAVA_OPTS")).findFirst();
-        var limit = voter.getResources().getLimits().get("memory");
-
-        assertThat(manifests.one(ConfigMap.class).getData().values())
+    void aSidecarHasHeapForTheLargestState() {
+        assertThat(Manifests.read(Chart.rendered("sidecars")).one(ConfigMap.class).getData().values())
                 .isNotEmpty()
                 .allSatisfy(sidecar -> assertThat(sidecar)
-                        .contains(options.orElseThrow().getValue())
-                        .containsIgnoringWhitespaces("limits: memory: " + limit));
+                        .containsIgnoringWhitespaces("MaxRAMPercentage=50", "limits: memory: 512Mi"));
     }
 
     /** Another renderer, where a machine has one: the chart must look the same to both. */
