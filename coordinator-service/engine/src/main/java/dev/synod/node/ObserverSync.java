@@ -256,11 +256,11 @@ final class ObserverSync {
 
     void onConnectionLost(NodeId node, long now) {
         if (source.equals(Optional.of(node))) {
-            boolean hadAnswered = silent.isEmpty(); // else nodes that hang up at once would be asked without a pause
             choose(now);
-            if (hadAnswered) {
+            if (!isRequestDue) { // else nodes that hang up at once would be asked without a pause
                 ask(now);
             }
+            isRequestDue = true; // its connection may have ended too
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -38,6 +39,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     private final ConfigurableApplicationContext context;
     private List<SessionWork> otherWork = List.of();
     private List<ExecutorConfigurationSupport> pools = List.of();
+    private long drainedAt;
     private CompletableFuture<Void> lateClose = CompletableFuture.completedFuture(null);
 
     SessionLifecycle(SynodAdvisors advice, Duration patience, ConfigurableApplicationContext context, Opening opening) {
@@ -64,8 +66,9 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     @Override
     protected void end() {
         otherWork = context.getBeanProvider(SessionWork.class).stream().toList();
-        if (drain() && context.isClosed()) { // a context that only stops destroys no beans
+        if (drain(() -> patience) && context.isClosed()) { // a context that only stops destroys no beans
             pools = List.copyOf(context.getBeansOfType(ExecutorConfigurationSupport.class, false, false).values());
+            drainedAt = System.nanoTime();
             var later = CompletableFuture.delayedExecutor(
                     patience.toMillis(), TimeUnit.MILLISECONDS, new SimpleAsyncTaskExecutor("synod-close-"));
             lateClose = CompletableFuture.runAsync(this::closeLate, later);
@@ -83,7 +86,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }
         if (!lateClose.isDone()) {
-            drain();
+            drain(() -> patience.minusNanos(System.nanoTime() - drainedAt));
             lateClose.cancel(false);
             close();
         }
@@ -105,12 +108,12 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     }
 
     /** Returns whether all work has ended in time. */
-    private boolean drain() {
+    private boolean drain(Supplier<Duration> limit) {
         boolean hasEnded = true;
         for (var work : otherWork) {
-            hasEnded &= work.awaitEnd(patience);
+            hasEnded &= work.awaitEnd(limit.get());
         }
-        if (!advice.awaitCalls(patience)) {
+        if (!advice.awaitCalls(limit.get())) {
             LOG.warn("closing the session although calls were still running after {}", patience);
             return false;
         }

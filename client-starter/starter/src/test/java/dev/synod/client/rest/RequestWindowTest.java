@@ -24,7 +24,7 @@ class RequestWindowTest {
         var thread = new Thread(task);
         thread.start();
         while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
         return task;
     }

@@ -123,7 +123,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return server.map(channel -> ((InetSocketAddress) channel.localAddress()).getPort());
     }
 
-    /** Sends the message if there is a stream to or from that node, or an observer's first is opening. Else drops it. */
+    /** Sends the message on a stream to or from that node, or on an observer's first that opens. Else drops it. */
     @Override
     public void send(NodeId to, PeerMessage message) {
         if (!connections.send(to, message) && !peerServer.send(to, message)) {
