@@ -3,9 +3,14 @@ package dev.synod.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.synod.node.NodeStatus;
+import dev.synod.paxos.NodeId;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.sabotage.Saboteur;
+import dev.synod.simulation.world.Network;
 import dev.synod.simulation.world.Plan;
+import dev.synod.simulation.world.Trouble;
+import dev.synod.simulation.world.World;
 import dev.synod.testreport.Slow;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -69,14 +74,13 @@ class SaboteurTest {
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
             case ACCEPTS_BELOW_ITS_PROMISE -> 6;
             case HIDES_HOLDERS -> 13;
-            case TAKES_ASKED_FOR_PROMISED -> 16;
+            case TAKES_ASKED_FOR_PROMISED -> 39;
             case GOVERNS_AT_ONCE -> 21;
             case ENDS_BY_GARBAGE -> 41;
             case EXCLUDES_SLOW_SYNCS -> 53;
-            case SPEAKS_FOR_A_LOST_DISK -> 77;
+            case SPEAKS_FOR_A_LOST_DISK -> 9;
             case SENDS_ALL_AT_ONCE -> 78;
-            case FORGETS_AGES -> 26;
-            case READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 320;
+            case FORGETS_AGES -> 150;
             default -> 1;
         };
     }
@@ -90,8 +94,56 @@ class SaboteurTest {
         // With peers, a node with so slow a disk does not preside.
         boolean isAlone = saboteur == Saboteur.EXCLUDES_SLOW_SYNCS;
         Plan plan = Plan.of(seed, isAlone ? Optional.of(1) : Optional.empty());
-        Simulation simulation = new Simulation(plan, Simulation.Manner.of(STEPS).wiredBy(saboteur.wiring(seed)));
+        var manner = Simulation.Manner.of(STEPS).wiredBy(saboteur.wiring(seed));
+        // Random faults show these two in one of several hundred seeds.
+        boolean needsCut = saboteur == Saboteur.READS_WITHOUT_QUORUM || saboteur == Saboteur.RENEWS_WITHOUT_QUORUM;
+        Simulation simulation = new Simulation(plan, needsCut ? manner.troubledBy(CutOffPresident::new) : manner);
         simulation.whenNodeEnds(broken -> {});
         return simulation.run();
+    }
+
+    @Test
+    void anHonestPresidentThatIsCutOffBreaksNoLaw() {
+        var manner = Simulation.Manner.of(STEPS).troubledBy(CutOffPresident::new);
+        for (long seed = 1; seed <= 20; seed++) {
+            assertThat(new Simulation(Plan.of(seed, Optional.empty()), manner).run().failure()).isEmpty();
+        }
+    }
+
+    /** The first president that has clients reaches no other node until the repair. */
+    private static final class CutOffPresident implements Trouble {
+
+        private final World world;
+        private boolean isOver;
+
+        CutOffPresident(World world, Plan unused) {
+            this.world = world;
+        }
+
+        @Override
+        public void begin() {
+            if (!isOver) {
+                world.present().stream()
+                        .flatMap(machine -> machine.standing().stream())
+                        .filter(status -> status.role() == NodeStatus.Role.PRESIDING)
+                        .filter(status -> status.appliedThrough().number() > 20)
+                        .map(NodeStatus::self)
+                        .findFirst()
+                        .ifPresentOrElse(this::cut, () -> world.queue().in(Plan.HEARTBEAT.toNanos(), this::begin));
+            }
+        }
+
+        private void cut(NodeId president) {
+            world.ids().stream().filter(other -> !other.equals(president)).forEach(other -> {
+                world.network().cut(new Network.Link(president, other));
+                world.network().cut(new Network.Link(other, president));
+            });
+        }
+
+        @Override
+        public void end() {
+            isOver = true;
+            world.repair();
+        }
     }
 }
