@@ -68,10 +68,11 @@ final class VirtualThreads implements Executor {
     void await(CompletableFuture<?> ready, AtomicInteger waiting) throws InterruptedException {
         var self = Thread.currentThread();
         var ended = ready.handle((value, failure) -> busy.put(self, false));
+        // Here: a test that sees the count may advance the time at once, and one that has advanced it reads the count.
+        waiting.incrementAndGet();
         if (busy.remove(self, true)) { // unless the future is already complete
             LockSupport.unpark(settling);
         }
-        waiting.incrementAndGet(); // last: a test that sees the count may advance the time at once
         try {
             ended.get();
             busy.put(self, true);
