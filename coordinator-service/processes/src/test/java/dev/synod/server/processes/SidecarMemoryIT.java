@@ -14,7 +14,7 @@ class SidecarMemoryIT {
 
     @Test
     void aSmallHeapHoldsAllEventsThatTheClusterKeeps() {
-        try (var cluster = new ClusterOfProcesses("sidecar-memory", 1)) {
+        try (var cluster = new ClusterOfProcesses("sidecar-memory", 3)) {
             cluster.start();
             var sidecar = cluster.add(9, "--synod.node.role=observer", "--synod.cluster.members=" + cluster.members());
             sidecar.runThisRelease(List.of("-Xmx96m", "-XX:+ExitOnOutOfMemoryError"));
