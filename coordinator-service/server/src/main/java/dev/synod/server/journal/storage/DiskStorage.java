@@ -40,7 +40,7 @@ public final class DiskStorage implements Storage {
             makeDirectory(parent);
         }
         try {
-            Files.createDirectory(directory);
+            Files.createDirectories(directory); // does not fail if another node has just made it
         } catch (IOException failed) {
             throw DiskFullException.orElse(failed);
         }
