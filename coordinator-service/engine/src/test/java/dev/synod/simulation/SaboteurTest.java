@@ -3,14 +3,9 @@ package dev.synod.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.paxos.NodeId;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.sabotage.Saboteur;
-import dev.synod.simulation.world.Network;
 import dev.synod.simulation.world.Plan;
-import dev.synod.simulation.world.Trouble;
-import dev.synod.simulation.world.World;
 import dev.synod.testreport.Slow;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -69,7 +64,7 @@ class SaboteurTest {
     private static long caughtAt(Saboteur saboteur) {
         return switch (saboteur) {
             case FORGETS_KEYS, FORGETS_VOTES, TWO_FACED, ANSWERS_BEFORE_PERSISTING, RUNS_TWICE, FORCES_TOO_OFTEN -> 2;
-            case REOPENS_ITS_BALLOT, FORGETS_WHAT_IS_TRUNCATED -> 2;
+            case REOPENS_ITS_BALLOT, FORGETS_WHAT_IS_TRUNCATED, READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 2;
             case COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
             case ACCEPTS_BELOW_ITS_PROMISE -> 6;
@@ -95,55 +90,8 @@ class SaboteurTest {
         boolean isAlone = saboteur == Saboteur.EXCLUDES_SLOW_SYNCS;
         Plan plan = Plan.of(seed, isAlone ? Optional.of(1) : Optional.empty());
         var manner = Simulation.Manner.of(STEPS).wiredBy(saboteur.wiring(seed));
-        // Random faults show these two in one of several hundred seeds.
-        boolean needsCut = saboteur == Saboteur.READS_WITHOUT_QUORUM || saboteur == Saboteur.RENEWS_WITHOUT_QUORUM;
-        Simulation simulation = new Simulation(plan, needsCut ? manner.troubledBy(CutOffPresident::new) : manner);
+        Simulation simulation = new Simulation(plan, manner);
         simulation.whenNodeEnds(broken -> {});
         return simulation.run();
-    }
-
-    @Test
-    void anHonestPresidentThatIsCutOffBreaksNoLaw() {
-        var manner = Simulation.Manner.of(STEPS).troubledBy(CutOffPresident::new);
-        for (long seed = 1; seed <= 20; seed++) {
-            assertThat(new Simulation(Plan.of(seed, Optional.empty()), manner).run().failure()).isEmpty();
-        }
-    }
-
-    /** The first president that has clients reaches no other node until the repair. */
-    private static final class CutOffPresident implements Trouble {
-
-        private final World world;
-        private boolean isOver;
-
-        CutOffPresident(World world, Plan unused) {
-            this.world = world;
-        }
-
-        @Override
-        public void begin() {
-            if (!isOver) {
-                world.present().stream()
-                        .flatMap(machine -> machine.standing().stream())
-                        .filter(status -> status.role() == NodeStatus.Role.PRESIDING)
-                        .filter(status -> status.appliedThrough().number() > 20)
-                        .map(NodeStatus::self)
-                        .findFirst()
-                        .ifPresentOrElse(this::cut, () -> world.queue().in(Plan.HEARTBEAT.toNanos(), this::begin));
-            }
-        }
-
-        private void cut(NodeId president) {
-            world.ids().stream().filter(other -> !other.equals(president)).forEach(other -> {
-                world.network().cut(new Network.Link(president, other));
-                world.network().cut(new Network.Link(other, president));
-            });
-        }
-
-        @Override
-        public void end() {
-            isOver = true;
-            world.repair();
-        }
     }
 }

@@ -7,6 +7,7 @@ import dev.synod.simulation.client.BrokenSidecar;
 import dev.synod.simulation.client.Crowd;
 import dev.synod.simulation.client.Operator;
 import dev.synod.simulation.client.Probe;
+import dev.synod.simulation.client.StaleReadProbe;
 import dev.synod.simulation.client.Upgrader;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.law.Electorates;
@@ -142,6 +143,7 @@ public final class Simulation {
         upgrader.begin();
         sidecar.begin();
         crowd.begin();
+        new StaleReadProbe(world, history).watch();
         runUntil(() -> world.steps() >= steps * STORMY);
     }
 

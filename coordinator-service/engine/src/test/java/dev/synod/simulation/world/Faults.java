@@ -41,6 +41,7 @@ public final class Faults implements Trouble {
     private final World world;
     private final long every;
     private final Chance chance;
+    private final Chance noticing;
     private final Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
     private Stage stage = Stage.STORM;
 
@@ -53,6 +54,7 @@ public final class Faults implements Trouble {
         this.world = world;
         this.every = every;
         this.chance = world.chance(Chance.Concern.FAULTS, 0);
+        this.noticing = world.chance(Chance.Concern.FAULTS, 1);
         for (Fault fault : Fault.values()) {
             weights.put(fault, chance.pick(0, 1, 1, 3));
         }
@@ -176,12 +178,17 @@ public final class Faults implements Trouble {
         healLater();
     }
 
+    /** If all others notice it at once, they elect a president before the isolated one steps down. */
     private void isolate(Machine machine) {
         world.marks().reached(Mark.CUT_FULL);
+        boolean isNoticed = noticing.happens(0.5);
         for (Machine other : world.present()) {
             if (other != machine) {
                 cut(machine.id(), other.id());
                 cut(other.id(), machine.id());
+                if (isNoticed) {
+                    world.network().tellLost(other.id(), machine.id());
+                }
             }
         }
         healLater();
