@@ -322,6 +322,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     private void open(Ballot ballot) {
         commands.presidencyOpened(ballot);
+        reads.presidencyOpened();
         if (consensus.isPresiding() && isOpen()) {
             proposals = Optional.of(new CommandBatches(ballot, settings, commands, state));
             expirations.start(now);

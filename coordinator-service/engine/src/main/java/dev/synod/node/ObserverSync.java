@@ -31,6 +31,12 @@ final class ObserverSync {
     /** After this many heartbeat intervals of silence, the node changes its source. */
     private static final int HEARTBEATS_TO_GIVE_UP = 30;
 
+    /** An observer's clients wait for its source. So it changes earlier, when two news messages are missing. */
+    private static final int HEARTBEATS_TO_SUSPECT = 8;
+
+    /** But only once in so many heartbeat intervals: on a slow link, each source seems silent for a while. */
+    private static final int HEARTBEATS_BETWEEN_SUSPICIONS = 200;
+
     /** After this many heartbeat intervals without a president, a voter looks for a source. */
     private static final int HEARTBEATS_ALONE = 20;
 
@@ -54,9 +60,11 @@ final class ObserverSync {
     private final Map<NodeId, NodeId> replacements = new TreeMap<>();
 
     private boolean isAnswered;
+    private boolean wasUpToDate;
     private boolean isRequestDue;
     private long toldAt;
     private long askedAt;
+    private long maySuspectAt;
     private int redirects;
 
     /** @param hears whether a node was heard recently. This is known only of members that send without being asked */
@@ -74,6 +82,7 @@ final class ObserverSync {
         this.hears = hears;
         heartbeat = settings.heartbeat().toNanos();
         toldAt = now;
+        maySuspectAt = now;
         askedAt = now - HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
 
@@ -89,6 +98,9 @@ final class ObserverSync {
         } else {
             if (source.isEmpty() || now - toldAt > HEARTBEATS_TO_GIVE_UP * heartbeat) {
                 choose(now);
+            } else if (isSuspect(source.get(), now)) {
+                maySuspectAt = now + HEARTBEATS_BETWEEN_SUSPICIONS * heartbeat;
+                choose(now);
             }
             // The first request may be lost, because there is no connection yet. So until a source answers, the node
             // asks at each heartbeat.
@@ -98,6 +110,12 @@ final class ObserverSync {
             }
         }
         connect();
+    }
+
+    /** A node that is behind expects large messages, so silence tells it little. */
+    private boolean isSuspect(NodeId node, long now) {
+        boolean isSilent = now - toldAt > HEARTBEATS_TO_SUSPECT * heartbeat && !hears.test(node);
+        return isSilent && wasUpToDate && !isMember() && now - maySuspectAt >= 0;
     }
 
     private boolean needsSource() {
@@ -210,7 +228,8 @@ final class ObserverSync {
         isAnswered = true;
         silent.clear();
         redirects = 0;
-        if (news.announced().isAbove(consensus.chosenThrough()) && now - askedAt >= heartbeat) {
+        wasUpToDate = !news.announced().isAbove(consensus.chosenThrough());
+        if (!wasUpToDate && now - askedAt >= heartbeat) {
             ask(now); // decrees were lost, or the source got them in a snapshot
         }
         var president = news.presidency().map(Ballot::node).filter(node -> !node.equals(settings.self()));

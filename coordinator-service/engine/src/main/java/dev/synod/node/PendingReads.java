@@ -112,6 +112,12 @@ final class PendingReads {
         overdue(since, now).forEach(question -> transport.send(opened.node(), question));
     }
 
+    /** Asks for all unanswered reads with the next request, since the former president will not answer them. */
+    void presidencyOpened() {
+        asked.values().forEach(round -> fresh.addAll(round.reads));
+        asked.clear();
+    }
+
     /** Asks again for the renewals that the president has postponed, and removes reads whose time limit is over. */
     void heartbeatDue(long now) {
         fresh.addAll(postponed);

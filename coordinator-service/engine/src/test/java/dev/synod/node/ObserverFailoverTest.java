@@ -6,7 +6,12 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,22 +19,69 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ObserverFailoverTest {
 
     private static final Command HARMLESS = new Command.BreakLock(new LockName("a"));
+    private static final Duration WITHIN = Duration.ofSeconds(5);
+
+    private final Table table = new Table(3);
+
+    @BeforeEach
+    void startObservers() {
+        table.openSession();
+        IntStream.range(10, 30).forEach(number -> table.start(new NodeId(number)));
+        table.advance(Duration.ofSeconds(5));
+    }
 
     /** One is the president, and the others are sources. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void allObserversAnswerSoonAfterAVoterIsKilled(int voter) {
-        var table = new Table(3);
-        table.openSession();
-        IntStream.range(10, 30).forEach(number -> table.start(new NodeId(number)));
-        table.advance(Duration.ofSeconds(5));
-
         table.kill(new NodeId(voter));
-        var answers = IntStream.range(10, 30)
-                .mapToObj(number -> table.node(number).submit(HARMLESS, Duration.ofSeconds(5)))
-                .toList();
-        table.advance(Duration.ofMillis(100));
 
+        assertAllAnswer(node -> node.submit(HARMLESS, WITHIN), Duration.ofMillis(100));
+    }
+
+    @Test
+    void readsThatAKilledPresidentLeftOpenGoToTheNextOneAtOnce() {
+        var president = table.president();
+        table.silence(president.status().self());
+        var answers = table.others(president).stream().map(node -> node.read(state -> 1, WITHIN)).toList();
+        table.advance(Duration.ofMillis(1));
+
+        table.kill(president.status().self());
+
+        assertAllDone(answers, Duration.ofMillis(100));
+    }
+
+    /** As when its machine fails: no connection is closed. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void observersSoonLeaveASourceThatFallsSilent(int follower) {
+        table.silence(table.others(table.president()).get(follower).status().self());
+
+        assertAllAnswer(node -> node.submit(HARMLESS, WITHIN), Duration.ofMillis(600));
+    }
+
+    /** As on a link that needs a second for a message. Each new source would send the same again. */
+    @Test
+    void anObserverToWhichAllSourcesSeemSilentChangesOnlyOnce() {
+        var source = table.node(10).status().membership().source();
+        int changes = 0;
+        for (int step = 0; step < 80; step++) {
+            boolean isBlocked = step % 10 < 7;
+            table.lose(message -> isBlocked && message instanceof PeerMessage.PresidentNews);
+            table.advance(Duration.ofMillis(100));
+            changes += source.equals(table.node(10).status().membership().source()) ? 0 : 1;
+            source = table.node(10).status().membership().source();
+        }
+
+        assertThat(changes).isOne();
+    }
+
+    private <T> void assertAllAnswer(Function<Node, CompletableFuture<Answer<T>>> request, Duration time) {
+        assertAllDone(IntStream.range(10, 30).mapToObj(table::node).map(request).toList(), time);
+    }
+
+    private <T> void assertAllDone(List<CompletableFuture<Answer<T>>> answers, Duration time) {
+        table.advance(time);
         assertThat(answers).allMatch(answer -> answer.isDone() && answer.join() instanceof Answer.Done);
     }
 }
