@@ -1,9 +1,9 @@
 package dev.synod.spring.adapter;
 
+import dev.synod.spring.aop.Polling;
 import dev.synod.spring.boot.SessionWork;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 final class AdapterWork implements SessionWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdapterWork.class);
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
     private final Supplier<List<OwnedLock>> holders;
 
@@ -26,17 +25,11 @@ final class AdapterWork implements SessionWork {
     @Override
     public boolean awaitEnd(Duration patience) {
         var all = holders.get();
-        long begun = System.nanoTime();
-        int held = held(all);
-        while (held > 0) {
-            if (System.nanoTime() - begun >= patience.toNanos() || Thread.currentThread().isInterrupted()) {
-                LOG.warn("closing the session although {} locks were still held after {}", held, patience);
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
-            held = held(all);
+        boolean hasEnded = Polling.until(() -> held(all) == 0, patience);
+        if (!hasEnded) {
+            LOG.warn("closing the session although {} locks were still held after {}", held(all), patience);
         }
-        return true;
+        return hasEnded;
     }
 
     private static int held(List<OwnedLock> all) {

@@ -2,12 +2,9 @@ package dev.synod.spring.aop;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 
 /** Counts calls, so that a shutdown can wait for the running ones. */
 final class RunningCalls {
-
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
     private final LongAdder begun = new LongAdder();
     private final LongAdder ended = new LongAdder();
@@ -44,13 +41,6 @@ final class RunningCalls {
 
     /** Waits for all running calls. Returns whether they ended in time. */
     boolean awaitEnd(Duration patience) {
-        var begin = System.nanoTime();
-        while (!areOver()) {
-            if (System.nanoTime() - begin >= patience.toNanos() || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
-        }
-        return true;
+        return Polling.until(this::areOver, patience);
     }
 }

@@ -1,11 +1,11 @@
 package dev.synod.spring.boot;
 
+import dev.synod.spring.aop.Polling;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +30,6 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
      */
     static final int PHASE = DEFAULT_PHASE - 1536;
 
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionLifecycle.class);
 
     private final SynodAdvisors advice;
@@ -80,11 +79,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     /** Spring has stopped its executors by now. But some wait for their tasks only when they are destroyed. */
     @Override
     public void destroy() {
-        while (!lateClose.isDone()
-                && !Thread.currentThread().isInterrupted()
-                && pools.stream().anyMatch(SessionLifecycle::isBusy)) {
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
-        }
+        Polling.until(() -> lateClose.isDone() || pools.stream().noneMatch(SessionLifecycle::isBusy), patience);
         if (!lateClose.isDone()) {
             drain(() -> patience.minusNanos(System.nanoTime() - drainedAt));
             lateClose.cancel(false);
