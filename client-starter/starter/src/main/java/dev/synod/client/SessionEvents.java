@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Publishes events in this process's session, and reads events. */
@@ -49,8 +50,9 @@ public final class SessionEvents implements Events {
                 publication.key(),
                 publication.data(),
                 Optional.empty());
+        var key = UUID.randomUUID().toString();
         try {
-            return client.publish(topic, List.of(request), UUID.randomUUID().toString()).get(0);
+            return despiteInterrupt(() -> client.publish(topic, List.of(request), key).get(0));
         } catch (SynodException.Refused refused) {
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
@@ -62,6 +64,28 @@ public final class SessionEvents implements Events {
                         refused);
             }
             throw refused;
+        }
+    }
+
+    /**
+     * Sends the request once more if an interrupt has ended it, and keeps the flag. The caller could not do that: it
+     * does not know the key.
+     */
+    private static Event despiteInterrupt(Supplier<Event> request) {
+        try {
+            return request.get();
+        } catch (SynodException.Unavailable | SynodException.UnknownOutcome first) {
+            if (!Thread.interrupted()) {
+                throw first;
+            }
+            try {
+                return request.get();
+            } catch (SynodException second) {
+                first.addSuppressed(second);
+                throw first instanceof SynodException.UnknownOutcome ? first : second;
+            } finally {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

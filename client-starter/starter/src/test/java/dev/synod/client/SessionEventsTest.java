@@ -18,11 +18,15 @@ class SessionEventsTest {
 
     private final ArrayDeque<SynodException> answers = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
+    private final List<String> keys = new ArrayList<>();
+    private Runnable whileSending = () -> {};
     private final HandTimers timers = new HandTimers();
     private final ScriptedClient client = new ScriptedClient() {
         @Override
         public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
             sessions.add(events.get(0).session().orElseThrow());
+            keys.add(idempotencyKey);
+            whileSending.run();
             throw answers.remove();
         }
     };
@@ -53,5 +57,24 @@ class SessionEventsTest {
 
         assertThat(sessions).containsExactly("s1");
         assertThat(keeper.session()).isNotEqualTo(Optional.of("s1"));
+    }
+
+    @Test
+    void aRequestThatAnInterruptEndsIsSentOnceMoreWithItsKey() {
+        var flags = new ArrayList<Boolean>();
+        whileSending = () -> {
+            flags.add(Thread.currentThread().isInterrupted());
+            if (flags.size() == 1) {
+                Thread.currentThread().interrupt();
+            }
+        };
+        answers.add(new SynodException.UnknownOutcome("interrupted"));
+        answers.add(ScriptedClient.refused(ProblemType.SESSION_EXPIRED));
+
+        assertThatThrownBy(this::publish).isInstanceOf(SynodException.UnknownOutcome.class);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(flags).containsExactly(false, false);
+        assertThat(keys).containsOnly(keys.get(0));
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.spring.aop;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.spring.transaction.CallerTransaction;
 import dev.synod.spring.transaction.ReactiveTransactionEnd;
+import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -23,10 +24,17 @@ final class ReactorEvents {
                 var publish = call.prepare(known, value);
                 var told = transaction.isPending()
                         ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish, Runnable::run))
-                        : ReactiveTransactionEnd.afterCommit(
-                                Mono.<Void>fromRunnable(publish).subscribeOn(Schedulers.boundedElastic()));
+                        : ReactiveTransactionEnd.afterCommit(uncancellable(publish));
                 return told.thenReturn(value);
             });
         }));
+    }
+
+    /** Begins the task when it is requested. The work is done by then, so a later cancellation must not stop it. */
+    private static Mono<Void> uncancellable(Runnable publish) {
+        return Mono.just(publish)
+                .hide() // else a subscription that is cancelled already would begin it too
+                .map(task -> CompletableFuture.runAsync(task, Schedulers.boundedElastic()::schedule))
+                .flatMap(running -> Mono.fromFuture(running, /* suppressCancel= */ true));
     }
 }
