@@ -18,6 +18,7 @@ class ActiveSession {
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
 
     private boolean hasEnded;
+    private boolean hadLockDelay;
 
     /** Read without a lock. It moves backwards only when the session ends. */
     private volatile long deadline;
@@ -96,7 +97,13 @@ class ActiveSession {
             deadline = deadline - now > 0 ? now : deadline;
             lost = new ArrayList<>(leases.keySet());
             leases.clear();
+            hadLockDelay = lost.stream().anyMatch(SessionLease::hasLockDelay);
         }
         lost.forEach(lease -> lease.lose("the session " + session + " has ended"));
+    }
+
+    /** Whether a lock with a delay was lost when the session ended. */
+    synchronized boolean hadLockDelay() {
+        return hadLockDelay;
     }
 }

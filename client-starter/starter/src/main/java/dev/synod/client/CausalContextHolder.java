@@ -1,9 +1,9 @@
 package dev.synod.client;
 
 import dev.synod.api.clock.CausalContext;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the causal context of the current thread: the events that it knows of. Each request to Synod sends the context,
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  */
 public final class CausalContextHolder {
 
-    private static final Logger LOG = System.getLogger(CausalContextHolder.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(CausalContextHolder.class);
     private static final ThreadLocal<CausalContext> KNOWN = new ThreadLocal<>();
 
     private CausalContextHolder() {}
@@ -67,7 +67,7 @@ public final class CausalContextHolder {
             if (current().isEmpty() || !refused.isOf(CausalContext.HEADER)) {
                 throw refused;
             }
-            LOG.log(Level.WARNING, "Synod rejected the causal context, which is cleared: {0}", refused.getMessage());
+            LOG.warn("Synod rejected the causal context, which is cleared: {}", refused.getMessage());
             replace(CausalContext.EMPTY);
             return request.get();
         }

@@ -3,8 +3,6 @@ package dev.synod.client;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * One process's candidacy in an election, across all its sessions. It leads only if Synod's answer names the candidate
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  */
 final class PersistentCandidacy implements Elections.Candidacy {
 
-    private static final Logger LOG = System.getLogger(PersistentCandidacy.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(PersistentCandidacy.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -132,7 +133,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
             attempt = Optional.empty();
             heard = Optional.empty();
             lead.filter(SessionLease::giveBack)
-                    .ifPresent(given -> LOG.log(Level.INFO, given.loss() + ": this process has left the election"));
+                    .ifPresent(given -> LOG.info(given.loss() + ": this process has left the election"));
             end();
             decided();
         }
@@ -222,11 +223,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
         var said = SessionKeeper.describe(failure);
         boolean isNew = failure instanceof SynodException.Refused && !said.equals(refusal);
         refusal = isNew ? said : refusal;
-        LOG.log(
-                isNew ? Level.WARNING : Level.DEBUG,
-                "a request about the election {0} failed and is repeated: {1}",
-                election,
-                said);
+        LOG.atLevel(isNew ? Level.WARN : Level.DEBUG)
+                .log("a request about the election {} failed and is repeated: {}", election, said);
     }
 
     /** Withdraws a candidate again: its request to stand may have arrived after the first withdrawal. */
@@ -295,7 +293,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
         if (mine.active.admit(begun)) {
             lead = Optional.of(begun);
             shown = Optional.of(begun);
-            LOG.log(Level.INFO, "leads " + election + " with fencing token " + term);
+            LOG.info("leads " + election + " with fencing token " + term);
             note(new Heard(mine.active, Optional.of(context.value)));
             listeners.forEach(listener -> tell(listener, begun));
         }

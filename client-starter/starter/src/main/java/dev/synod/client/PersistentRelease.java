@@ -1,11 +1,11 @@
 package dev.synod.client;
 
 import dev.synod.api.clock.CausalContext;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives a hold, a run or a candidacy back to Synod. Repeats the request, less and less often, until Synod confirms it
@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  */
 final class PersistentRelease {
 
-    private static final Logger LOG = System.getLogger(PersistentRelease.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(PersistentRelease.class);
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
@@ -63,9 +63,8 @@ final class PersistentRelease {
 
     private void again(RuntimeException failure) {
         if (pause.equals(SHORTEST_PAUSE)) {
-            LOG.log(
-                    Level.WARNING,
-                    "{0} is given back, but Synod has not confirmed it; asking again until the session ends: {1}",
+            LOG.warn(
+                    "{} is given back, but Synod has not confirmed it; asking again until the session ends: {}",
                     what,
                     SessionKeeper.describe(failure));
         }

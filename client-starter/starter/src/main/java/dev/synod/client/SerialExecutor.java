@@ -1,15 +1,15 @@
 package dev.synod.client;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs tasks one after the other in another executor's threads. A task that fails does not stop the next. */
 final class SerialExecutor implements Executor {
 
-    private static final Logger LOG = System.getLogger(SerialExecutor.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
 
     private final Executor executor;
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
@@ -56,7 +56,7 @@ final class SerialExecutor implements Executor {
             try {
                 listener.run();
             } catch (Exception e) { // Kotlin throws checked exceptions too
-                LOG.log(Level.WARNING, "a listener failed", e);
+                LOG.warn("a listener failed", e);
             }
         };
     }

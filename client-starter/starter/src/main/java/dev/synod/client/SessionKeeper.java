@@ -3,8 +3,6 @@ package dev.synod.client;
 import dev.synod.api.DurationText;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +18,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Opens this process's session and keeps it alive. When the session may have ended by this process's clock, all its
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class SessionKeeper implements SynodSession, AutoCloseable {
 
-    private static final Logger LOG = System.getLogger(SessionKeeper.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -99,7 +100,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             if (settings.start() == StartPolicy.REQUIRED) {
                 throw none;
             }
-            LOG.log(Level.WARNING, none.getMessage() + "; starting without a session until Synod answers");
+            LOG.warn(none.getMessage() + "; starting without a session until Synod answers");
         }
     }
 
@@ -207,7 +208,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : confirmed(session));
         } catch (RuntimeException e) {
             lastFailure = describe(e);
-            LOG.log(Level.DEBUG, "no session yet: {0}", lastFailure);
+            LOG.debug("no session yet: {}", lastFailure);
             var longer = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
             timers.after(pause, () -> executor.execute(() -> open(wanted, longer)));
         }
@@ -280,14 +281,17 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             had.stream()
                     .filter(lease -> !lease.isIn(holds))
                     .forEach(lease -> lease.lose("it was taken away in the cluster"));
-            kept.late().removals(session, client).forEach(removal -> executor.execute(() -> removeQuietly(removal)));
+            var removals = kept.late().removals(session, client);
+            if (kept.isAlive()) { // else they include its lost locks, and a release has no lock delay
+                removals.forEach(removal -> executor.execute(() -> removeQuietly(removal)));
+            }
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
         } catch (RuntimeException e) {
             lastFailure = describe(e);
             if (hasEnded(e)) {
                 ended(kept);
             } else {
-                LOG.log(Level.DEBUG, "a keep-alive failed: {0}", lastFailure);
+                LOG.debug("a keep-alive failed: {}", lastFailure);
                 keepAliveAfter(kept, timers.nanos() + settings.ttl().toNanos() / 12);
             }
         }
@@ -297,7 +301,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         try {
             removal.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "undoing a late request failed; the next keep-alive tries again: {0}", describe(e));
+            LOG.debug("undoing a late request failed; the next keep-alive tries again: {}", describe(e));
         }
     }
 
@@ -340,26 +344,38 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             tell(State.EXPIRED);
         }
         over.end();
-        // If only this process was cut off, the others need not wait for the rest of the TTL.
-        executor.execute(() -> closeQuietly(over.session()));
+        if (!over.hadLockDelay()) { // only an expiry begins that delay
+            executor.execute(() -> closeLost(over.session(), wanted));
+        }
         executor.execute(() -> open(wanted, FIRST_PAUSE));
+    }
+
+    /** Spares others the rest of the TTL. After an outage that is all of it, since a new president counts anew. */
+    private void closeLost(String session, CompletableFuture<ActiveSession> next) {
+        if (!closeQuietly(session)) {
+            var unused = next.thenRunAsync(() -> closeQuietly(session), executor);
+        }
     }
 
     private void tell(State now) {
         if (state != now) {
             state = now;
-            LOG.log(now == State.SAFE || now == State.CLOSED ? Level.INFO : Level.WARNING, "session state={0}", now);
+            LOG.atLevel(now == State.SAFE || now == State.CLOSED ? Level.INFO : Level.WARN)
+                    .log("session state={}", now);
             var current = List.copyOf(listeners); // a listener that is added later hears later changes only
             notifier.execute(() -> current.forEach(
                     listener -> SerialExecutor.guarded(() -> listener.accept(now)).run()));
         }
     }
 
-    private void closeQuietly(String session) {
+    /** Returns whether the session is known to have ended. */
+    private boolean closeQuietly(String session) {
         try {
             client.close(session);
+            return true;
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "closing the session failed; it ends with its TTL: {0}", describe(e));
+            LOG.debug("closing the session failed; it ends with its TTL: {}", describe(e));
+            return hasEnded(e);
         }
     }
 
@@ -389,7 +405,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             CompletableFuture.runAsync(() -> closeQuietly(last.session()), executor)
                     .get(settings.closeTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.log(Level.DEBUG, "closing the session failed; it ends with its TTL", e);
+            LOG.debug("closing the session failed; it ends with its TTL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

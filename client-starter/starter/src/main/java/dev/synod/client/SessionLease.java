@@ -1,15 +1,15 @@
 package dev.synod.client;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A lease that belongs to a session. It ends once: it is either lost or released, never both. */
 class SessionLease implements Lease {
 
-    private static final Logger LOG = System.getLogger(SessionLease.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLease.class);
 
     private final ActiveSession active;
     private final String name;
@@ -58,6 +58,10 @@ class SessionLease implements Lease {
         return true;
     }
 
+    boolean hasLockDelay() {
+        return false;
+    }
+
     /** What a line of the log says about the loss, such as "lost the lock ledger". */
     String loss() {
         return "lost " + name;
@@ -71,7 +75,7 @@ class SessionLease implements Lease {
     final void lose(String why) {
         end.lose(() -> {
             active.forget(this);
-            LOG.log(Level.INFO, loss() + " with fencing token " + fencingToken + ": " + why);
+            LOG.info(loss() + " with fencing token " + fencingToken + ": " + why);
         });
     }
 

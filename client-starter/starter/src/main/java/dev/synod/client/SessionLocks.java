@@ -6,8 +6,6 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.client.LockOptions.Mode;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +13,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Acquires locks for this process's session. Each hold has an id of its own, and any thread may release it. */
 public final class SessionLocks implements Locks {
@@ -25,7 +26,7 @@ public final class SessionLocks implements Locks {
     /** When to release a hold again whose request got no answer. Keep-alives find what is granted even later. */
     private static final List<Duration> RELEASE_AGAIN = List.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
-    private static final Logger LOG = System.getLogger(SessionLocks.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLocks.class);
 
     /** The most locks of which the log says that they are in use with another number of permits. */
     private static final int MOST_LOGGED = 100;
@@ -34,15 +35,25 @@ public final class SessionLocks implements Locks {
     private final SessionKeeper keeper;
     private final Timers timers;
     private final Executor executor;
+    private final IntSupplier depth;
     private final LockQueues queues;
+    private final HoldQuota quota;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
+    /** Treats each request as that of a caller without a lock. */
     public SessionLocks(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor) {
+        this(client, keeper, timers, executor, () -> 0);
+    }
+
+    /** @param depth tells how many locks the calling thread has */
+    public SessionLocks(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor, IntSupplier depth) {
         this.client = client;
         this.keeper = keeper;
         this.timers = timers;
         this.executor = executor;
+        this.depth = depth;
         queues = new LockQueues(timers);
+        quota = new HoldQuota(timers);
     }
 
     @Override
@@ -67,7 +78,18 @@ public final class SessionLocks implements Locks {
 
     private Optional<HeldLock> take(Wanted wanted, Duration wait) {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
-        return queues.inTurn(wanted.name(), Timers.finite(wait), () -> takeUntil(wanted, end));
+        return queues.inTurn(wanted.name(), Timers.finite(wait), () -> takeWithinQuota(wanted, end));
+    }
+
+    private Optional<HeldLock> takeWithinQuota(Wanted wanted, long end) {
+        quota.take(depth.getAsInt(), left(end));
+        Optional<HeldLock> held = Optional.empty();
+        try {
+            held = takeUntil(wanted, end);
+            return held;
+        } finally {
+            held.ifPresentOrElse(lock -> lock.onLost(quota::giveBack), quota::giveBack);
+        }
     }
 
     private Optional<HeldLock> takeUntil(Wanted wanted, long end) {
@@ -78,6 +100,10 @@ public final class SessionLocks implements Locks {
             var granted = acquiring.granted();
             if (granted.isPresent()) {
                 return granted.map(held -> held);
+            }
+            if (!active.isAlive() && left(end).isZero()) {
+                throw new SynodException.Unavailable(
+                        "this process lost its session while it waited for the lock " + wanted.name());
             }
             // The place in the queue was lost, or ended with the session. If there is time left, try again.
             if ((active.isAlive() && !acquiring.hasLostPlace) || left(end).isZero()) {
@@ -94,6 +120,10 @@ public final class SessionLocks implements Locks {
     private interface Wanted {
 
         String name();
+
+        default boolean hasLockDelay() {
+            return false;
+        }
 
         /** The fencing token; empty if the request is still in the queue. */
         Optional<Long> ask(String hold, String session, Duration wait, Optional<Boolean> queue);
@@ -118,6 +148,11 @@ public final class SessionLocks implements Locks {
         @Override
         public String name() {
             return lock;
+        }
+
+        @Override
+        public boolean hasLockDelay() {
+            return !options.lockDelay().isZero();
         }
 
         @Override
@@ -152,8 +187,7 @@ public final class SessionLocks implements Locks {
             }
             permits = inUse;
             if (logged.size() < MOST_LOGGED && logged.add(lock)) {
-                LOG.log(
-                        Level.INFO,
+                LOG.info(
                         "the lock " + lock + " is in use with " + inUse + " permits, not " + options.permits()
                                 + ". This process uses it with " + inUse + " too, until it is free for a moment");
             }
@@ -317,6 +351,11 @@ public final class SessionLocks implements Locks {
         }
 
         @Override
+        boolean hasLockDelay() {
+            return acquired.wanted.hasLockDelay();
+        }
+
+        @Override
         boolean isIn(Set<String> holds) {
             return holds.contains(acquired.hold);
         }
@@ -325,6 +364,7 @@ public final class SessionLocks implements Locks {
         public void close() {
             if (giveBack()) {
                 acquired.release().now();
+                quota.giveBack();
             }
         }
     }

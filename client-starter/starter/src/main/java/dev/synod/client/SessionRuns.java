@@ -4,8 +4,6 @@ import dev.synod.api.ClaimRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,13 +13,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Claims runs for this process's session. */
 public final class SessionRuns implements Runs {
 
-    private static final Logger LOG = System.getLogger(SessionRuns.class.getName());
+    private static final Logger LOG = LoggerFactory.getLogger(SessionRuns.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int LONGEST_DETAIL = 1_024;
+    private static final int MOST_MISSED = 1_000;
 
     private final SynodClient client;
     private final SessionKeeper keeper;
@@ -34,16 +35,20 @@ public final class SessionRuns implements Runs {
     /** The claims of which an attempt got no answer. Such an attempt can succeed after its caller has given up. */
     private final Set<Named> unanswered = ConcurrentHashMap.newKeySet();
 
+    /** For each job, the first firing that has found no session since the last one was opened. */
+    private final Map<String, Instant> firstMissed = new ConcurrentHashMap<>();
+
     public SessionRuns(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor) {
         this.client = client;
         this.keeper = keeper;
         this.timers = timers;
         this.executor = executor;
+        keeper.onOpened(firstMissed::clear);
     }
 
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
-        var active = keeper.require();
+        var active = session(claim);
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
@@ -58,6 +63,19 @@ public final class SessionRuns implements Runs {
             if (run.isEmpty()) {
                 claimed.remove(named);
             }
+        }
+    }
+
+    /** In an outage, only one firing of each job waits. A frequent job would keep its scheduler from other tasks. */
+    private ActiveSession session(ClaimOptions claim) {
+        boolean mayWait = firstMissed.getOrDefault(claim.job(), claim.firing()).equals(claim.firing());
+        try {
+            return mayWait ? keeper.require() : keeper.require(Duration.ZERO);
+        } catch (SynodException.Unavailable none) {
+            if (mayWait && firstMissed.size() < MOST_MISSED) {
+                firstMissed.put(claim.job(), claim.firing());
+            }
+            throw none;
         }
     }
 
@@ -111,7 +129,7 @@ public final class SessionRuns implements Runs {
             var outcome = new OutcomeRequest(Optional.of(token.longValue()), Optional.of("failed"), Optional.of(why));
             client.finish(late.job, late.firing, outcome);
             unanswered.remove(late);
-            LOG.log(Level.WARNING, "the run {0} of {1} is recorded as failed; {2}", firing, late.job, why);
+            LOG.warn("the run {} of {} is recorded as failed; {}", firing, late.job, why);
             return true;
         } finally {
             claimed.remove(late);
@@ -128,9 +146,8 @@ public final class SessionRuns implements Runs {
                 if (!mayBeMine && open instanceof SynodException.UnknownOutcome) {
                     mayBeMine = true;
                     unanswered.add(named);
-                    LOG.log(
-                            Level.WARNING,
-                            "nobody knows yet who has the run {0} of {1}; asking again: {2}",
+                    LOG.warn(
+                            "nobody knows yet who has the run {} of {}; asking again: {}",
                             named.firing.toString(),
                             named.job,
                             open.getMessage());

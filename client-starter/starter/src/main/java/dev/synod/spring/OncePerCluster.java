@@ -17,7 +17,8 @@ import java.lang.annotation.Target;
  *
  * <p>It does not protect against work that is done twice: if a process dies, pauses or loses its session in the middle
  * of a run, the run begins again, perhaps in the same process. {@link Fenced} rejects late writes of the first attempt.
- * And if no process works at a firing time, nobody makes up for that firing.
+ * And if no process works at a firing time, nobody makes up for that firing. Only a scheduler that was busy makes
+ * up for late calls with {@code fixedRate}, for up to a minute or two periods.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

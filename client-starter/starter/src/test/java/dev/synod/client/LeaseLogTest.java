@@ -2,19 +2,20 @@ package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.synod.api.Election;
 import dev.synod.api.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Does the log say once what has changed: a lead, the loss of what was held, another number of permits? */
 class LeaseLogTest {
@@ -23,34 +24,30 @@ class LeaseLogTest {
     private final ScriptedClient client = new ScriptedClient();
     private final SessionKeeper keeper = new SessionKeeper(
             client, timers, timers, SessionSettings.of("p", Duration.ofSeconds(10)));
-    private final Logger logger = Logger.getLogger("dev.synod.client");
+    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.synod.client");
     private final List<String> lines = new ArrayList<>();
-    private final Handler handler = new Handler() {
+    /** Not of {@code java.util.logging}: that drops all lines once a shutdown has begun. */
+    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
-        public void publish(LogRecord written) {
-            if (written.getLevel().intValue() >= Level.INFO.intValue() && !written.getMessage().contains("state=")) {
-                lines.add(written.getMessage());
+        protected void append(ILoggingEvent written) {
+            if (written.getLevel().isGreaterOrEqual(Level.INFO) && !written.getMessage().contains("state=")) {
+                lines.add(written.getFormattedMessage());
             }
         }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
     };
 
     @BeforeEach
     void start() {
         logger.setLevel(Level.INFO); // an application that another test has started may have changed it
-        logger.addHandler(handler);
+        appender.start();
+        logger.addAppender(appender);
         keeper.start();
         timers.run();
     }
 
     @AfterEach
     void end() {
-        logger.removeHandler(handler);
+        logger.detachAppender(appender);
         logger.setLevel(null);
     }
 

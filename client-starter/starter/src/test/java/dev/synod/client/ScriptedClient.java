@@ -142,6 +142,9 @@ class ScriptedClient implements SynodClient {
     @Override
     public void close(String session) {
         asked.add("close " + session);
+        if (isSilent) {
+            throw new SynodException.Unavailable("silent");
+        }
     }
 
     @Override

@@ -89,7 +89,7 @@ class SessionKeeperTest {
         timers.advance(Duration.ofSeconds(4));
 
         assertThat(keeper.session()).contains("s2");
-        assertThat(client.asked).containsExactly("open s1", "close s1", "open s2");
+        assertThat(client.asked).containsExactly("open s1", "close s1", "open s2", "close s1");
         assertThat(states).containsExactly(State.SAFE, State.JEOPARDY, State.EXPIRED, State.SAFE);
         assertThat(lease.isValid()).isFalse();
         assertThat(lost).hasSize(1);

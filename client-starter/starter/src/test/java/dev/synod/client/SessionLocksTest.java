@@ -392,4 +392,28 @@ class SessionLocksTest {
         assertThat(lost).containsExactly(42L);
         assertThat(client.asked).doesNotContain("release ledger");
     }
+
+    /** A close counts as a release. The next holder would begin while the work here goes on. */
+    @Test
+    void aLostSessionWithALockDelayIsLeftToExpire() {
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+        locks.tryAcquire("ledger", LockOptions.EXCLUSIVE.withLockDelay(Duration.ofSeconds(30)), Duration.ZERO);
+
+        timers.jump(Duration.ofMillis(9_600));
+        timers.advance(Duration.ofSeconds(1));
+
+        assertThat(client.asked).contains("open s2").doesNotContain("close s1");
+    }
+
+    @Test
+    void aWaitThatEndsWithTheSessionDoesNotSayThatTheLockIsTaken() {
+        client.holds.add(() -> {
+            client.isSilent = true;
+            timers.jump(Duration.ofSeconds(11));
+            return ScriptedClient.held("s1", 42);
+        });
+
+        assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ofSeconds(5)))
+                .isInstanceOf(SynodException.Unavailable.class);
+    }
 }

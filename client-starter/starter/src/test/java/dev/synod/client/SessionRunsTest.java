@@ -255,4 +255,28 @@ class SessionRunsTest {
         assertThatThrownBy(claimed::succeeded).isInstanceOf(LeaseLostException.class);
         assertThat(client.asked).doesNotContain("finish succeeded");
     }
+
+    /** Spring's scheduler has one thread by default, also for the tasks that do not need Synod. */
+    @Test
+    void inEachOutageOnlyOneFiringOfAJobWaitsForASession() {
+        for (int outage = 0; outage < 2; outage++) {
+            client.isSilent = true;
+            timers.advance(Duration.ofSeconds(15));
+
+            assertThat(timeToFail("frequent", 10 * outage)).hasSeconds(10);
+            assertThat(timeToFail("frequent", 10 * outage + 1)).isZero();
+            assertThat(timeToFail("daily", outage)).hasSeconds(10);
+            assertThat(timeToFail("daily", outage)).as("a caller that tries again").hasSeconds(10);
+
+            client.isSilent = false;
+            timers.advance(Duration.ofSeconds(5));
+        }
+    }
+
+    private Duration timeToFail(String job, int firing) {
+        long begin = timers.nanos();
+        assertThatThrownBy(() -> runs.claim(job, ScriptedClient.WHENEVER.plusSeconds(firing), 3))
+                .isInstanceOf(SynodException.Unavailable.class);
+        return Duration.ofNanos(timers.nanos() - begin);
+    }
 }

@@ -132,6 +132,9 @@ final class Endpoint {
                     "cannot connect to " + address + tlsReason(failed.reason()), failed.reason());
         } catch (IOException failed) {
             noteTimeout(failed, request);
+            if (Thread.currentThread().isInterrupted()) {
+                throw new SynodException.UnknownOutcome("interrupted while waiting for the answer of " + address);
+            }
             // Without the cause: it may quote the answer, and a proxy or a wrong server may send back the token.
             throw new SynodException.UnknownOutcome(address + " did not answer in time, or closed the connection ("
                     + failed.getClass().getSimpleName() + ")");

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All coordinators of the settings. A request goes to the preferred one, then to each of the others, and then again,
@@ -121,6 +122,7 @@ final class Endpoints {
         private final Optional<String> context;
         private final long begin = System.nanoTime();
         private boolean isLate;
+        private @Nullable SynodException last;
 
         /** The last attempt that may have taken effect. */
         private Optional<SynodException.UnknownOutcome> open = Optional.empty();
@@ -143,10 +145,11 @@ final class Endpoints {
         }
 
         private RuntimeException notSent() {
-            var why = Thread.currentThread().isInterrupted()
-                    ? "interrupted while waiting"
-                    : "this process has more requests than Synod answers in time; send fewer at once";
-            return end(new SynodException.Unavailable(why), Duration.ZERO);
+            if (Thread.currentThread().isInterrupted()) {
+                return end(new SynodException.Unavailable("interrupted while waiting"), Duration.ZERO);
+            }
+            var why = "this process has more requests than Synod answers in time; send fewer at once";
+            return end(last == null ? new SynodException.Unavailable(why) : last, Duration.ZERO);
         }
 
         private long nanosLeft() {
@@ -155,7 +158,6 @@ final class Endpoints {
 
         /** Sends the request to each coordinator once. If none settles it, throws the last failure. */
         private HttpAnswer once() {
-            SynodException last = null;
             var pause = Duration.ZERO;
             int first = preferred;
             for (int i = 0; i < endpoints.size(); i++) {
@@ -220,12 +222,12 @@ final class Endpoints {
                     : new SynodException.UnknownOutcome(message, refused);
         }
 
-        private RuntimeException end(SynodException last, Duration pause) {
-            var said = last;
-            if (last instanceof SynodException.UnknownOutcome && request.isRead()) {
-                said = new SynodException.Unavailable(String.valueOf(last.getMessage()), last);
+        private RuntimeException end(SynodException failure, Duration pause) {
+            var said = failure;
+            if (failure instanceof SynodException.UnknownOutcome && request.isRead()) {
+                said = new SynodException.Unavailable(String.valueOf(failure.getMessage()), failure);
             } else if (open.isPresent()) {
-                said = new SynodException.UnknownOutcome(String.valueOf(last.getMessage()), last);
+                said = new SynodException.UnknownOutcome(String.valueOf(failure.getMessage()), failure);
             }
             boolean isTime = nanosLeft() > 0;
             return isTime && !Thread.currentThread().isInterrupted() ? new NotSettledException(said, pause) : said;

@@ -20,6 +20,7 @@ import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.SynodProperties.Mode;
+import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.InetAddress;
 import java.net.URI;
@@ -125,7 +126,8 @@ class SynodClientConfiguration {
     @ConditionalOnMissingBean(Locks.class)
     @ConditionalOnBean(SessionKeeper.class)
     Locks synodLocks(SynodClient client, SessionKeeper keeper, Timers timers, ClientExecutors threads) {
-        return TransactionalLocks.of(new SessionLocks(client, keeper, timers, threads.executor()));
+        return TransactionalLocks.of(
+                new SessionLocks(client, keeper, timers, threads.executor(), () -> LockUse.ofThread().size()));
     }
 
     @Bean
