@@ -330,6 +330,10 @@ final class ClusterMaintenance {
                 || (!snapshots.lacksRoom() && consensus.configuration().hasDisks() && digests.difference().isEmpty());
     }
 
+    void onReadPosition(Slot through, long now) {
+        sync.onReadPosition(through, now);
+    }
+
     void onElsewhere(NodeId from, PeerMessage.Elsewhere elsewhere, long now) {
         sync.onElsewhere(from, elsewhere, now);
     }

@@ -267,7 +267,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             case PeerMessage.Part part -> maintenance.onPart(from, part, now);
             case PeerMessage.AskAdmin request -> maintenance.onAdminRequest(from, request, now);
             case PeerMessage.AdminAnswer answer -> maintenance.onAdminDecision(answer);
-            case ReadFrom answer -> reads.readPositionKnown(answer);
+            case ReadFrom answer -> {
+                reads.readPositionKnown(answer);
+                maintenance.onReadPosition(answer.through(), now);
+            }
         }
     }
 

@@ -31,12 +31,6 @@ final class ObserverSync {
     /** After this many heartbeat intervals of silence, the node changes its source. */
     private static final int HEARTBEATS_TO_GIVE_UP = 30;
 
-    /** An observer's clients wait for its source. So it changes earlier, when two news messages are missing. */
-    private static final int HEARTBEATS_TO_SUSPECT = 8;
-
-    /** But only once in so many heartbeat intervals: on a slow link, each source seems silent for a while. */
-    private static final int HEARTBEATS_BETWEEN_SUSPICIONS = 200;
-
     /** After this many heartbeat intervals without a president, a voter looks for a source. */
     private static final int HEARTBEATS_ALONE = 20;
 
@@ -49,6 +43,7 @@ final class ObserverSync {
     private final ObserverFeed readers;
     private final Predicate<NodeId> hears;
     private final long heartbeat;
+    private final SourceMonitor monitor;
     private final Map<NodeId, String> addresses = new TreeMap<>();
     private SortedMap<NodeId, String> connected = new TreeMap<>();
     private SortedMap<NodeId, String> knownMembers = new TreeMap<>();
@@ -60,11 +55,9 @@ final class ObserverSync {
     private final Map<NodeId, NodeId> replacements = new TreeMap<>();
 
     private boolean isAnswered;
-    private boolean wasUpToDate;
     private boolean isRequestDue;
     private long toldAt;
     private long askedAt;
-    private long maySuspectAt;
     private int redirects;
 
     /** @param hears whether a node was heard recently. This is known only of members that send without being asked */
@@ -81,8 +74,8 @@ final class ObserverSync {
         this.readers = readers;
         this.hears = hears;
         heartbeat = settings.heartbeat().toNanos();
+        monitor = new SourceMonitor(consensus, heartbeat);
         toldAt = now;
-        maySuspectAt = now;
         askedAt = now - HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
 
@@ -98,9 +91,8 @@ final class ObserverSync {
         } else {
             if (source.isEmpty() || now - toldAt > HEARTBEATS_TO_GIVE_UP * heartbeat) {
                 choose(now);
-            } else if (isSuspect(source.get(), now)) {
-                maySuspectAt = now + HEARTBEATS_BETWEEN_SUSPICIONS * heartbeat;
-                choose(now);
+            } else if (isLate(source.get(), now) && !isMember() && monitor.tryChange(now)) {
+                choose(president(), now); // it redirects to a voter that is alive
             }
             // The first request may be lost, because there is no connection yet. So until a source answers, the node
             // asks at each heartbeat.
@@ -112,10 +104,13 @@ final class ObserverSync {
         connect();
     }
 
-    /** A node that is behind expects large messages, so silence tells it little. */
-    private boolean isSuspect(NodeId node, long now) {
-        boolean isSilent = now - toldAt > HEARTBEATS_TO_SUSPECT * heartbeat && !hears.test(node);
-        return isSilent && wasUpToDate && !isMember() && now - maySuspectAt >= 0;
+    private boolean isLate(NodeId node, long now) {
+        return (monitor.isSilent(now - toldAt) && !hears.test(node))
+                || (monitor.isBehind(now) && president().filter(hears).isPresent());
+    }
+
+    void onReadPosition(Slot through, long now) {
+        monitor.onReadPosition(through, now);
     }
 
     private boolean needsSource() {
@@ -125,8 +120,13 @@ final class ObserverSync {
         return !consensus.isVoter() || !consensus.isConnected(HEARTBEATS_ALONE * heartbeat);
     }
 
-    /** Chooses a source, if possible one that was not silent. */
     private void choose(long now) {
+        choose(president().filter(node -> isMember()), now);
+    }
+
+    /** Chooses a source, if possible one that was not silent. */
+    private void choose(Optional<NodeId> preferred, long now) {
+        monitor.reset();
         var candidates = new ArrayList<>(candidateSources().keySet());
         candidates.remove(settings.self());
         source.ifPresent(silent::add);
@@ -138,9 +138,8 @@ final class ObserverSync {
         if (consensus.isVoter() && candidates.stream().anyMatch(hears)) {
             candidates.removeIf(hears.negate());
         }
-        var joined = president().filter(node -> isMember());
-        if (joined.isPresent() && candidates.contains(joined.get())) {
-            source = joined;
+        if (preferred.filter(candidates::contains).isPresent()) {
+            source = preferred;
         } else if (!candidates.isEmpty()) {
             source = Optional.of(candidates.get((int) ports.random().below(candidates.size())));
         }
@@ -226,10 +225,10 @@ final class ObserverSync {
         }
         toldAt = now;
         isAnswered = true;
+        monitor.onNews(news.announced());
         silent.clear();
         redirects = 0;
-        wasUpToDate = !news.announced().isAbove(consensus.chosenThrough());
-        if (!wasUpToDate && now - askedAt >= heartbeat) {
+        if (news.announced().isAbove(consensus.chosenThrough()) && now - askedAt >= heartbeat) {
             ask(now); // decrees were lost, or the source got them in a snapshot
         }
         var president = news.presidency().map(Ballot::node).filter(node -> !node.equals(settings.self()));
@@ -260,6 +259,7 @@ final class ObserverSync {
     void onDownload(NodeId from, long now) {
         if (needsSource()) {
             source = source.isPresent() && source.equals(president()) ? source : Optional.of(from);
+            monitor.reset();
             toldAt = now;
         }
     }

@@ -60,9 +60,30 @@ class ObserverFailoverTest {
         assertAllAnswer(node -> node.submit(HARMLESS, WITHIN), Duration.ofMillis(600));
     }
 
+    @Test
+    void observersLeaveASourceThatIsBehindThePresident() {
+        var slow = table.node(10).status().membership().source().orElseThrow();
+        table.narrow(slow, 400_000);
+        table.wait(LargeEvents.publish(table.president(), table.openSession(), "large", 5));
+
+        assertAllAnswer(node -> node.read(state -> 1, WITHIN), Duration.ofMillis(400));
+    }
+
+    /** If it chose by itself, it might take the dead one, and wait there for much longer. */
+    @Test
+    void observersReturnToALateSourceIfTheOtherOneIsDead() {
+        table.kill(table.others(table.president()).getFirst().status().self());
+        table.advance(Duration.ofSeconds(3));
+        table.lose(message -> message instanceof PeerMessage.PresidentNews);
+        table.advance(Duration.ofMillis(500));
+        table.lose(message -> false);
+
+        assertAllAnswer(node -> node.submit(HARMLESS, WITHIN), Duration.ofMillis(200));
+    }
+
     /** As on a link that needs a second for a message. Each new source would send the same again. */
     @Test
-    void anObserverToWhichAllSourcesSeemSilentChangesOnlyOnce() {
+    void anObserverToWhichAllSourcesSeemSilentChangesOnlyTwice() {
         var source = table.node(10).status().membership().source();
         int changes = 0;
         for (int step = 0; step < 80; step++) {
@@ -73,7 +94,7 @@ class ObserverFailoverTest {
             source = table.node(10).status().membership().source();
         }
 
-        assertThat(changes).isOne();
+        assertThat(changes).isEqualTo(2);
     }
 
     private <T> void assertAllAnswer(Function<Node, CompletableFuture<Answer<T>>> request, Duration time) {

@@ -1,0 +1,80 @@
+package dev.synod.node;
+
+import dev.synod.paxos.Slot;
+
+/**
+ * Tells an observer when to leave a source that is silent or behind, since its clients wait for that source. The cause
+ * may also be the observer's own link or processor. Then no other source is better, so such changes are few.
+ */
+final class SourceMonitor {
+
+    /** Two news messages are missing after this many heartbeat intervals. */
+    private static final int HEARTBEATS_OF_SILENCE = 8;
+
+    /** How many heartbeat intervals a source may be behind the president. */
+    private static final int HEARTBEATS_BEHIND = 4;
+
+    /** The second change can undo the first. */
+    private static final int MOST_CHANGES = 2;
+
+    /** Longer than a president remembers a redirect. Otherwise it would let all slow observers learn from itself. */
+    private static final int HEARTBEATS_TO_FORGET = 400;
+
+    private final ConsensusDriver consensus;
+    private final long heartbeat;
+
+    /** An observer that is behind its source expects large messages. A delay then says little about the source. */
+    private boolean isUpToDate;
+
+    private Slot awaited = Slot.ZERO;
+    private long awaitedSince;
+    private int changes;
+    private long changedAt;
+
+    SourceMonitor(ConsensusDriver consensus, long heartbeat) {
+        this.consensus = consensus;
+        this.heartbeat = heartbeat;
+    }
+
+    /** Notes the last slot that the source knows. */
+    void onNews(Slot announced) {
+        isUpToDate = !lacks(announced);
+    }
+
+    /** Notes a slot that the president knows, from its answer to a read or a keep-alive. */
+    void onReadPosition(Slot through, long now) {
+        if (!lacks(awaited)) {
+            awaited = through;
+            awaitedSince = now;
+        }
+    }
+
+    /** Forgets what it knows of the source. */
+    void reset() {
+        isUpToDate = false;
+        awaited = Slot.ZERO;
+    }
+
+    boolean isSilent(long nanosWithoutNews) {
+        return isUpToDate && nanosWithoutNews > HEARTBEATS_OF_SILENCE * heartbeat;
+    }
+
+    boolean isBehind(long now) {
+        return isUpToDate && lacks(awaited) && now - awaitedSince > HEARTBEATS_BEHIND * heartbeat;
+    }
+
+    /** Counts a change of the source. Returns false if there were too many lately. */
+    boolean tryChange(long now) {
+        changes = now - changedAt > HEARTBEATS_TO_FORGET * heartbeat ? 0 : changes;
+        if (changes == MOST_CHANGES) {
+            return false;
+        }
+        changes++;
+        changedAt = now;
+        return true;
+    }
+
+    private boolean lacks(Slot slot) {
+        return slot.isAbove(consensus.chosenThrough());
+    }
+}
