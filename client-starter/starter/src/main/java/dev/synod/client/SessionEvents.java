@@ -33,13 +33,13 @@ public final class SessionEvents implements Events {
         var written = new Publication(
                 publication.type(), publication.key(), data == null ? null : json.apply(data));
         try {
-            return publish(keeper.require(), topic, written);
+            return publish(despiteInterrupt(keeper::require), topic, written);
         } catch (SynodException.Refused refused) {
             if (!SessionKeeper.hasEnded(refused)) {
                 throw refused;
             }
             // Nothing was published. The event belongs to this process, not to one session: publish it in the next one.
-            return publish(keeper.require(), topic, written);
+            return publish(despiteInterrupt(keeper::require), topic, written);
         }
     }
 
@@ -68,10 +68,10 @@ public final class SessionEvents implements Events {
     }
 
     /**
-     * Sends the request once more if an interrupt has ended it, and keeps the flag. The caller could not do that: it
+     * Tries once more if an interrupt has ended a wait, and keeps the flag. The caller could not repeat a request: it
      * does not know the key.
      */
-    private static Event despiteInterrupt(Supplier<Event> request) {
+    private static <T> T despiteInterrupt(Supplier<T> request) {
         try {
             return request.get();
         } catch (SynodException.Unavailable | SynodException.UnknownOutcome first) {

@@ -30,7 +30,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>It does not protect against a missing event: if the process dies after the commit and before the event is
  * published, nobody publishes it. Nor is there an event if a publisher is cancelled after its work and before its
- * value. An event that must never be missing has to be stored in the same transaction first (outbox table).
+ * value, as during the commit of a {@code @Transactional} method that it calls: put both annotations on one method.
+ * An event that must never be missing has to be stored in the same transaction first (outbox table).
  */
 @Documented
 @Reflective(MethodHints.class)

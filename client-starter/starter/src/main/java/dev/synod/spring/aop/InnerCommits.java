@@ -9,7 +9,8 @@ import reactor.util.context.ContextView;
 
 /**
  * The reactive transactions inside a subscription whose work is done, but which have not ended. Spring goes on with a
- * commit if the subscriber cancels, so the subscription must keep its lease until then. Needs Reactor.
+ * commit if the subscriber cancels, so the subscription must keep its lease until then. The same holds for an event
+ * that is being published, or the next holder's could overtake it. Needs Reactor.
  */
 final class InnerCommits {
 

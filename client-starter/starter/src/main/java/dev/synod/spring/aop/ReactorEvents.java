@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.ContextView;
 
 /**
  * Publishes each element before the subscriber gets it, or after the commit if the subscription is part of a
@@ -24,17 +25,26 @@ final class ReactorEvents {
                 var publish = call.prepare(known, value);
                 var told = transaction.isPending()
                         ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish, Runnable::run))
-                        : ReactiveTransactionEnd.afterCommit(uncancellable(publish));
+                        : ReactiveTransactionEnd.afterCommit(uncancellable(publish, context));
                 return told.thenReturn(value);
             });
         }));
     }
 
     /** Begins the task when it is requested. The work is done by then, so a later cancellation must not stop it. */
-    private static Mono<Void> uncancellable(Runnable publish) {
+    private static Mono<Void> uncancellable(Runnable publish, ContextView context) {
         return Mono.just(publish)
                 .hide() // else a subscription that is cancelled already would begin it too
-                .map(task -> CompletableFuture.runAsync(task, Schedulers.boundedElastic()::schedule))
+                .map(task -> begin(task, context))
                 .flatMap(running -> Mono.fromFuture(running, /* suppressCancel= */ true));
+    }
+
+    private static CompletableFuture<Void> begin(Runnable publish, ContextView context) {
+        var registered = new CompletableFuture<Void>();
+        var running = registered.thenRunAsync(publish, Schedulers.boundedElastic()::schedule);
+        context.<InnerCommits>getOrEmpty(InnerCommits.class)
+                .ifPresent(commits -> commits.add(running.exceptionally(failure -> null)));
+        registered.complete(null); // from now on, the leases around it wait for the event
+        return running;
     }
 }

@@ -1,0 +1,73 @@
+package dev.synod.spring.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.event.Event;
+import dev.synod.client.Events;
+import dev.synod.client.Locks;
+import dev.synod.spring.CausalEvent;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.boot.SynodAutoConfiguration;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import reactor.core.publisher.Mono;
+
+/** A subscriber cancels while an event is on its way. The event of the lock's next holder must not overtake it. */
+@Timeout(60)
+class CancelledEventTest {
+
+    private final LocalLocks cluster = new LocalLocks();
+    private final Semaphore sent = new Semaphore(0);
+    private final Semaphore answered = new Semaphore(0);
+
+    @Test
+    void theLockIsHeldUntilTheEventIsPublished() {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
+                .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
+                .withBean(Locks.class, () -> TransactionalLocks.of(cluster))
+                .withBean(Events.class, SlowEvents::new)
+                .withBean(Till.class)
+                .run(context -> {
+                    var subscription = context.getBean(Till.class).sell().subscribe();
+                    sent.acquire();
+
+                    subscription.dispose();
+
+                    assertThat(cluster.tryAcquire("till", Duration.ofMillis(200))).isEmpty();
+                    answered.release();
+                    assertThat(cluster.tryAcquire("till", Duration.ofSeconds(30))).isPresent();
+                });
+    }
+
+    private final class SlowEvents implements Events {
+
+        @Override
+        @SuppressWarnings("NullAway") // the annotation does not look at the event
+        public Event publish(String topic, Publication publication) {
+            sent.release();
+            answered.acquireUninterruptibly();
+            return null;
+        }
+
+        @Override
+        public List<Event> after(String topic, long sequence, Duration wait) {
+            return List.of();
+        }
+    }
+
+    static class Till {
+
+        @DistributedLock("till")
+        @CausalEvent(topic = "sales")
+        public Mono<String> sell() {
+            return Mono.just("sold");
+        }
+    }
+}
