@@ -2,9 +2,11 @@ package dev.synod.client;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reserves the last of a session's 1,000 holds for callers that already have a lock. Otherwise 1,000 callers could each
@@ -17,61 +19,81 @@ final class HoldQuota {
     /** How much longer than its wait a caller waits here. A request that Synod refuses is repeated for as long. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Callers with the same number of locks. They wait, oldest first, while the process has {@code limit} holds. */
-    private record Tier(int limit, Set<CompletableFuture<Void>> waiting) {
-        Tier(int limit) {
-            this(limit, new LinkedHashSet<>());
-        }
-    }
+    private static final int UNRESERVED = 900;
+    private static final int ALL = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(SessionLocks.class);
 
-    private final List<Tier> tiers = List.of(new Tier(900), new Tier(960), new Tier(985), new Tier(1_000));
+    /** The callers that wait, oldest first, by their {@link #limit}. */
+    private final TreeMap<Integer, Set<CompletableFuture<Void>>> waiting = new TreeMap<>();
+
     private final Timers timers;
     private int taken;
+    private boolean hasWarned;
 
     HoldQuota(Timers timers) {
         this.timers = timers;
+    }
+
+    /** A caller that has {@code depth} locks waits while the process has so many holds. */
+    private static int limit(int depth) {
+        return switch (depth) {
+            case 0 -> UNRESERVED;
+            case 1 -> 940;
+            default -> Math.min(ALL, 958 + depth);
+        };
     }
 
     /**
      * Waits until the caller may have another hold. Call {@link #giveBack} when that has ended.
      *
      * @param depth how many locks the caller has
+     * @return whether it is one of the reserved holds
      * @throws SynodException.Unavailable if no hold ends in time, or if the thread is interrupted
      */
-    void take(int depth, Duration wait) {
-        var tier = tiers.get(Math.min(depth, tiers.size() - 1));
+    boolean take(int depth, Duration wait) {
+        int limit = limit(depth);
         var turn = new CompletableFuture<Void>();
         synchronized (this) {
-            if (taken < tier.limit()) {
-                taken++;
-                return;
+            if (taken < limit) {
+                return ++taken > UNRESERVED;
             }
-            tier.waiting().add(turn);
+            waiting.computeIfAbsent(limit, first -> new LinkedHashSet<>()).add(turn);
+            if (!hasWarned) {
+                hasWarned = true;
+                LOG.warn("{}. Further calls wait until one is released", full(limit));
+            }
         }
         try {
-            timers.await(turn, wait.plus(PATIENCE), () -> turn.completeExceptionally(new SynodException.Unavailable(
-                    "this process holds or waits for " + tier.limit() + " locks already; use fewer at once")));
+            timers.await(turn, wait.plus(PATIENCE),
+                    () -> turn.completeExceptionally(new SynodException.Unavailable(full(limit))));
+            return depth > 0;
         } catch (RuntimeException failed) {
-            giveUp(tier, turn);
+            if (!remove(limit, turn)) {
+                giveBack(); // its turn came at the same moment
+            }
             throw failed;
         }
     }
 
-    private synchronized void giveUp(Tier tier, CompletableFuture<Void> turn) {
-        if (!tier.waiting().remove(turn)) {
-            giveBack(); // its turn came at the same moment
-        }
+    private static String full(int limit) {
+        return "this process holds or waits for " + limit + " locks already; use fewer at once";
     }
 
     synchronized void giveBack() {
-        taken--;
-        for (var tier : tiers) {
-            if (taken < tier.limit() && !tier.waiting().isEmpty()) {
-                var oldest = tier.waiting().iterator().next();
-                tier.waiting().remove(oldest);
-                taken++;
-                oldest.complete(null);
-            }
+        var deepest = waiting.lastEntry();
+        if (deepest != null && taken <= deepest.getKey()) {
+            var oldest = deepest.getValue().iterator().next();
+            remove(deepest.getKey(), oldest);
+            oldest.complete(null);
+        } else {
+            taken--;
         }
+    }
+
+    private synchronized boolean remove(int limit, CompletableFuture<Void> turn) {
+        var turns = waiting.get(limit);
+        boolean hasWaited = turns != null && turns.remove(turn);
+        waiting.remove(limit, Set.of());
+        return hasWaited;
     }
 }

@@ -401,6 +401,10 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
 
     private void farewell(ActiveSession last) {
         last.end();
+        if (last.hadLockDelay()) {
+            LOG.warn("a lock with a lockDelay is still held, so the session is left to expire; release it before");
+            return;
+        }
         try {
             CompletableFuture.runAsync(() -> closeQuietly(last.session()), executor)
                     .get(settings.closeTimeout().toMillis(), TimeUnit.MILLISECONDS);

@@ -23,6 +23,9 @@ public final class SessionLocks implements Locks {
     /** The longest time that one request may wait. */
     private static final Duration ONE_WAIT = Duration.ofSeconds(60);
 
+    /** A reserved hold leaves a queue after this time, since the holder may need it. Each turn is twice as long. */
+    private static final Duration FIRST_TURN = Duration.ofMillis(50);
+
     /** When to release a hold again whose request got no answer. Keep-alives find what is granted even later. */
     private static final List<Duration> RELEASE_AGAIN = List.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
@@ -78,36 +81,25 @@ public final class SessionLocks implements Locks {
 
     private Optional<HeldLock> take(Wanted wanted, Duration wait) {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
-        return queues.inTurn(wanted.name(), Timers.finite(wait), () -> takeWithinQuota(wanted, end));
+        int had = depth.getAsInt();
+        // Each depth has its own places: callers with fewer locks may wait for a hold in theirs.
+        var queue = had == 0 ? wanted.name() : wanted.name() + " " + had;
+        return queues.inTurn(queue, Timers.finite(wait), () -> takeUntil(wanted, had, end));
     }
 
-    private Optional<HeldLock> takeWithinQuota(Wanted wanted, long end) {
-        quota.take(depth.getAsInt(), left(end));
-        Optional<HeldLock> held = Optional.empty();
-        try {
-            held = takeUntil(wanted, end);
-            return held;
-        } finally {
-            held.ifPresentOrElse(lock -> lock.onLost(quota::giveBack), quota::giveBack);
-        }
-    }
-
-    private Optional<HeldLock> takeUntil(Wanted wanted, long end) {
-        while (true) {
-            var left = left(end);
-            var active = keeper.require(left);
-            var acquiring = new Acquiring(wanted, active, end);
-            var granted = acquiring.granted();
-            if (granted.isPresent()) {
-                return granted.map(held -> held);
-            }
-            if (!active.isAlive() && left(end).isZero()) {
-                throw new SynodException.Unavailable(
-                        "this process lost its session while it waited for the lock " + wanted.name());
-            }
-            // The place in the queue was lost, or ended with the session. If there is time left, try again.
-            if ((active.isAlive() && !acquiring.hasLostPlace) || left(end).isZero()) {
-                return Optional.empty();
+    private Optional<HeldLock> takeUntil(Wanted wanted, int had, long end) {
+        for (var turn = FIRST_TURN; ; turn = Timers.finite(turn.multipliedBy(2))) {
+            boolean isShortened = quota.take(had, left(end)) && turn.compareTo(left(end)) < 0;
+            Optional<Held> granted = Optional.empty();
+            try {
+                var active = keeper.require(left(end));
+                var acquiring = new Acquiring(wanted, active, isShortened ? timers.nanos() + turn.toNanos() : end);
+                granted = acquiring.granted();
+                if (granted.isPresent() || !acquiring.mayRepeat(end)) {
+                    return granted.map(held -> held);
+                }
+            } finally {
+                granted.ifPresentOrElse(held -> held.onLost(quota::giveBack), quota::giveBack);
             }
         }
     }
@@ -294,6 +286,16 @@ public final class SessionLocks implements Locks {
                 }
                 throw failed;
             }
+        }
+
+        /** Whether time is left, and the place in the queue was lost, given up early, or ended with the session. */
+        boolean mayRepeat(long callersEnd) {
+            boolean isTimeOver = left(callersEnd).isZero();
+            if (isTimeOver && !active.isAlive()) {
+                throw new SynodException.Unavailable(
+                        "this process lost its session while it waited for the lock " + wanted.name());
+            }
+            return !isTimeOver && (hasLostPlace || end != callersEnd || !active.isAlive());
         }
 
         /** The first release may overtake the request for the hold, above all if this thread was interrupted. */

@@ -84,7 +84,8 @@ public @interface DistributedLock {
 
     /**
      * How long nobody else gets the lock after this process's session has expired, at most {@code 60s}. In this time,
-     * requests that it has already sent to a database can finish. Default: no delay.
+     * requests that it has already sent to a database can finish. If a shutdown ends while the lock is held, the
+     * session is left to expire. Default: no delay.
      */
     String lockDelay() default "0s";
 

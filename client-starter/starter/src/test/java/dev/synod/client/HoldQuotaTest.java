@@ -39,7 +39,7 @@ class HoldQuotaTest {
 
     @Test
     void eachDepthLeavesHoldsForTheNext() {
-        for (int free : List.of(900, 60, 25, 15)) {
+        for (int free : List.of(900, 40, 20, 1, 1)) {
             acquireExactly(free);
             depth++;
         }

@@ -416,4 +416,16 @@ class SessionLocksTest {
         assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ofSeconds(5)))
                 .isInstanceOf(SynodException.Unavailable.class);
     }
+
+    @Test
+    void aShutdownLetsTheSessionExpireIfALockWithADelayIsStillHeld() {
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+        var held = locks.tryAcquire("a", LockOptions.EXCLUSIVE.withLockDelay(Duration.ofSeconds(1)), Duration.ZERO);
+
+        keeper.close();
+        timers.run();
+
+        assertThat(held.orElseThrow().isValid()).isFalse();
+        assertThat(client.asked).doesNotContain("close s1", "release a");
+    }
 }
