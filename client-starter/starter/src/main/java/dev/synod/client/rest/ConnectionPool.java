@@ -3,11 +3,12 @@ package dev.synod.client.rest;
 import dev.synod.api.http.HttpConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The idle connections to all coordinators, of each the one used last first. After a change of certificates, new
@@ -19,21 +20,21 @@ final class ConnectionPool {
     private static final long LONGEST_IDLE = Duration.ofSeconds(15).toNanos();
 
     private final RestSettings settings;
-    private final Map<URI, ConcurrentLinkedDeque<Pooled>> idle = new ConcurrentHashMap<>();
+
+    /** Not lock-free: each rare race in such a queue made the JVM compile the whole way of a request again. */
+    private final Map<URI, ArrayDeque<Pooled>> idle = new HashMap<>();
 
     /** @param since when it became idle */
     record Pooled(URI address, HttpConnection connection, Optional<SSLContext> context, long since) {}
 
     ConnectionPool(RestSettings settings) {
         this.settings = settings;
-        settings.endpoints().forEach(address -> idle.put(address, new ConcurrentLinkedDeque<>()));
     }
 
     /** Returns a connection for one request. */
     Pooled take(URI address) {
         var context = settings.access().context().get();
-        var of = idle.getOrDefault(address, new ConcurrentLinkedDeque<>());
-        for (var pooled = of.pollFirst(); pooled != null; pooled = of.pollFirst()) {
+        for (var pooled = newest(address); pooled != null; pooled = newest(address)) {
             if (pooled.context().equals(context)) {
                 return pooled;
             }
@@ -42,27 +43,30 @@ final class ConnectionPool {
         return new Pooled(address, new HttpConnection(address, context, settings.connectTimeout()), context, 0);
     }
 
+    private synchronized @Nullable Pooled newest(URI address) {
+        return idleAt(address).pollFirst();
+    }
+
+    private ArrayDeque<Pooled> idleAt(URI address) {
+        return idle.computeIfAbsent(address, first -> new ArrayDeque<>());
+    }
+
     /** Takes a connection back after an answer, and closes those that nobody has needed for long. */
-    void giveBack(Pooled used) {
+    synchronized void giveBack(Pooled used) {
         long now = System.nanoTime();
-        idle.getOrDefault(used.address(), new ConcurrentLinkedDeque<>())
-                .addFirst(new Pooled(used.address(), used.connection(), used.context(), now));
+        idleAt(used.address()).addFirst(new Pooled(used.address(), used.connection(), used.context(), now));
         closeIdleSince(now - LONGEST_IDLE);
     }
 
     /** Closes all idle connections. A later request makes new ones. */
-    void close() {
+    synchronized void close() {
         closeIdleSince(System.nanoTime());
     }
 
     private void closeIdleSince(long latest) {
         for (var of : idle.values()) {
-            var oldest = of.peekLast();
-            while (oldest != null && oldest.since() - latest <= 0) {
-                if (of.removeLastOccurrence(oldest)) {
-                    oldest.connection().close();
-                }
-                oldest = of.peekLast();
+            while (!of.isEmpty() && of.getLast().since() - latest <= 0) {
+                of.removeLast().connection().close();
             }
         }
     }

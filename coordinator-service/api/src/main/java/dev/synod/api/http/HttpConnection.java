@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +41,7 @@ public final class HttpConnection implements Closeable {
     /** An IP address, or this machine: no name service is asked. */
     private static final Pattern NO_LOOKUP = Pattern.compile("localhost|[0-9.]+|\\[.+]");
 
-    /** The buffers of a socket have room for a message of so many bytes, so writing it takes no time. */
+    /** A body gets room for so many bytes before they have arrived. */
     private static final int SMALL = 8 << 10;
 
     private final URI url;
@@ -50,6 +49,7 @@ public final class HttpConnection implements Closeable {
     private final Duration toConnect;
     private final byte[] buffer = new byte[8_192];
     private final StringBuilder line = new StringBuilder();
+    private final Watchdog watchdog = new Watchdog(this::disconnect);
     private volatile Socket socket = new Socket();
     private volatile Optional<SocketChannel> channel = Optional.empty();
     private volatile boolean isOver;
@@ -144,8 +144,10 @@ public final class HttpConnection implements Closeable {
         boolean isWhole = false;
         try {
             connect();
-            write(message);
-            var answer = answer();
+            var answer = watchdog.run(deadline, () -> {
+                socket.getOutputStream().write(message);
+                return answer();
+            });
             isWhole = true;
             return answer;
         } catch (IllegalArgumentException | IndexOutOfBoundsException notHttp) {
@@ -154,34 +156,6 @@ public final class HttpConnection implements Closeable {
             if (!isWhole) {
                 disconnect();
             }
-        }
-    }
-
-    private void write(byte[] message) throws IOException {
-        if (message.length <= SMALL) {
-            socket.getOutputStream().write(message);
-            return;
-        }
-        within(millisLeft(), () -> socket.getOutputStream().write(message)); // a read has a limit of its own
-    }
-
-    private interface Action {
-
-        void run() throws IOException;
-    }
-
-    /** Ends the connection if the action takes longer, and then throws {@link SocketTimeoutException}. */
-    private void within(int millis, Action action) throws IOException {
-        long by = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        // In the timer's own thread: the application may keep all threads of the common pool busy.
-        var later = CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run);
-        var end = CompletableFuture.runAsync(this::disconnect, later);
-        try {
-            action.run();
-        } catch (IOException failed) {
-            throw System.nanoTime() - by < 0 ? failed : new SocketTimeoutException("no answer in time");
-        } finally {
-            end.cancel(false);
         }
     }
 
@@ -250,18 +224,18 @@ public final class HttpConnection implements Closeable {
         socket.connect(address, millisUntil(by));
         socket.setTcpNoDelay(true);
         if (isSecure) {
-            within(millisUntil(by), () -> secure(port));
+            socket = watchdog.run(by, () -> secure(port));
         }
     }
 
-    private void secure(int port) throws IOException {
+    private Socket secure(int port) throws IOException {
         var secured = (SSLSocket) trusted().getSocketFactory().createSocket(socket, url.getHost(), port, true);
         var parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS"); // else any trusted certificate would do
         secured.setSSLParameters(parameters);
-        socket = secured;
         try {
             secured.startHandshake();
+            return secured;
         } catch (SSLException failed) {
             if (failed instanceof SSLHandshakeException || failed.getCause() instanceof IOException) {
                 throw failed;
@@ -301,10 +275,6 @@ public final class HttpConnection implements Closeable {
         } catch (NoSuchAlgorithmException unreadable) {
             throw new SSLException("the certificates of this Java cannot be read: " + unreadable.getMessage());
         }
-    }
-
-    private int millisLeft() throws SocketTimeoutException {
-        return millisUntil(deadline);
     }
 
     private static int millisUntil(long nanos) throws SocketTimeoutException {
@@ -399,7 +369,6 @@ public final class HttpConnection implements Closeable {
         if (next == end) {
             next = 0;
             end = 0;
-            socket.setSoTimeout(millisLeft());
             end = Math.max(0, socket.getInputStream().read(buffer));
         }
         return next < end;

@@ -1,0 +1,85 @@
+package dev.synod.api.http;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Closes one connection if an action on it takes too long. Many quick actions share one timer. A socket's own timeout
+ * would cost each read six system calls, or in a virtual thread two wake-ups of the JDK's timer.
+ */
+final class Watchdog {
+
+    /** A timer keeps its connection in memory, so it is never set for longer. */
+    private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Not the timer of {@code CompletableFuture}: that also runs code of the application, which may block. */
+    private static final ScheduledThreadPoolExecutor TIMER = timer();
+
+    interface Action<T> {
+        T run() throws IOException;
+    }
+
+    private final Runnable disconnect;
+    private long checkAt = System.nanoTime();
+    private long deadline;
+    private boolean isRunning;
+
+    Watchdog(Runnable disconnect) {
+        this.disconnect = disconnect;
+    }
+
+    private static ScheduledThreadPoolExecutor timer() {
+        var timer = new ScheduledThreadPoolExecutor(1, task -> {
+            var thread = new Thread(null, task, "synod-timeouts", 0, false);
+            thread.setContextClassLoader(null); // it may outlive the application that needed it first
+            thread.setDaemon(true);
+            return thread;
+        });
+        timer.setKeepAliveTime(10, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        return timer;
+    }
+
+    /**
+     * Runs an action; only one at a time.
+     *
+     * @param by its deadline, as {@link System#nanoTime}
+     * @throws SocketTimeoutException if it fails after the deadline
+     */
+    <T> T run(long by, Action<T> action) throws IOException {
+        begin(by);
+        try {
+            return action.run();
+        } catch (IOException failed) {
+            throw System.nanoTime() - by < 0 ? failed : new SocketTimeoutException("no answer in time");
+        } finally {
+            end();
+        }
+    }
+
+    private synchronized void begin(long by) {
+        deadline = by;
+        isRunning = true;
+        check();
+    }
+
+    private synchronized void end() {
+        isRunning = false;
+    }
+
+    /** Disconnects if the deadline is over. Otherwise makes sure that there is another check by then. */
+    private synchronized void check() {
+        if (!isRunning) {
+            return;
+        }
+        long now = System.nanoTime();
+        if (deadline - now <= 0) {
+            disconnect.run();
+        } else if (checkAt - now <= 0 || checkAt - deadline > 0) {
+            checkAt = now + Math.min(deadline - now, LONGEST_NANOS);
+            var unused = TIMER.schedule(this::check, checkAt - now, TimeUnit.NANOSECONDS);
+        }
+    }
+}
