@@ -20,6 +20,7 @@ final class HoldQuota {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final int UNRESERVED = 900;
+    private static final int SCARCE = 920;
     private static final int ALL = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionLocks.class);
 
@@ -47,7 +48,7 @@ final class HoldQuota {
      * Waits until the caller may have another hold. Call {@link #giveBack} when that has ended.
      *
      * @param depth how many locks the caller has
-     * @return whether it is one of the reserved holds
+     * @return whether holds are scarce, so that this one must not wait for long in a lock's queue
      * @throws SynodException.Unavailable if no hold ends in time, or if the thread is interrupted
      */
     boolean take(int depth, Duration wait) {
@@ -55,7 +56,7 @@ final class HoldQuota {
         var turn = new CompletableFuture<Void>();
         synchronized (this) {
             if (taken < limit) {
-                return ++taken > UNRESERVED;
+                return ++taken > SCARCE;
             }
             waiting.computeIfAbsent(limit, first -> new LinkedHashSet<>()).add(turn);
             if (!hasWarned) {

@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
 import java.time.Duration;
@@ -74,8 +75,9 @@ public final class SessionEvents implements Events {
     private static <T> T despiteInterrupt(Supplier<T> request) {
         try {
             return request.get();
-        } catch (SynodException.Unavailable | SynodException.UnknownOutcome first) {
-            if (!Thread.interrupted()) {
+        } catch (SynodException first) {
+            boolean isFinal = first instanceof SynodException.Refused no && no.type() != ProblemType.TOO_MANY_REQUESTS;
+            if (isFinal || !Thread.interrupted()) {
                 throw first;
             }
             try {

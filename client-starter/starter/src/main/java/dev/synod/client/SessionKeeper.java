@@ -350,7 +350,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         executor.execute(() -> open(wanted, FIRST_PAUSE));
     }
 
-    /** Spares others the rest of the TTL. After an outage that is all of it, since a new president counts anew. */
+    /** Spares others the rest of the TTL. After an outage that is all of it, since a new president counts again. */
     private void closeLost(String session, CompletableFuture<ActiveSession> next) {
         if (!closeQuietly(session)) {
             var unused = next.thenRunAsync(() -> closeQuietly(session), executor);

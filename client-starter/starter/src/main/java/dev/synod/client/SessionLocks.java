@@ -23,7 +23,7 @@ public final class SessionLocks implements Locks {
     /** The longest time that one request may wait. */
     private static final Duration ONE_WAIT = Duration.ofSeconds(60);
 
-    /** A reserved hold leaves a queue after this time, since the holder may need it. Each turn is twice as long. */
+    /** A scarce hold leaves a queue after this time, since the holder may need it. Each turn is twice as long. */
     private static final Duration FIRST_TURN = Duration.ofMillis(50);
 
     /** When to release a hold again whose request got no answer. Keep-alives find what is granted even later. */
@@ -88,7 +88,8 @@ public final class SessionLocks implements Locks {
     }
 
     private Optional<HeldLock> takeUntil(Wanted wanted, int had, long end) {
-        for (var turn = FIRST_TURN; ; turn = Timers.finite(turn.multipliedBy(2))) {
+        var turn = FIRST_TURN;
+        while (true) {
             boolean isShortened = quota.take(had, left(end)) && turn.compareTo(left(end)) < 0;
             Optional<Held> granted = Optional.empty();
             try {
@@ -98,6 +99,7 @@ public final class SessionLocks implements Locks {
                 if (granted.isPresent() || !acquiring.mayRepeat(end)) {
                     return granted.map(held -> held);
                 }
+                turn = isShortened && active.isAlive() ? turn.multipliedBy(2) : turn;
             } finally {
                 granted.ifPresentOrElse(held -> held.onLost(quota::giveBack), quota::giveBack);
             }
@@ -364,7 +366,9 @@ public final class SessionLocks implements Locks {
 
         @Override
         public void close() {
-            if (giveBack()) {
+            if (hasLockDelay() && !session().isAlive()) {
+                keeper.ended(session()); // before its timer notices that. A release would skip the delay
+            } else if (giveBack()) {
                 acquired.release().now();
                 quota.giveBack();
             }

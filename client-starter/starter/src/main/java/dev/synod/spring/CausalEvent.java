@@ -25,12 +25,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * has its new version, and all later changes of the transaction.
  *
  * <p>If publishing fails, the caller gets the {@link SynodException}, but the method's work is not undone. After a
- * reactive transaction, the failure is logged instead. Once the value is there, a cancellation or an interrupt does not
- * stop its event. If Synod cannot be reached, each call waits for 10 seconds, and so does its database connection.
+ * reactive transaction, the failure is logged instead. Once publishing has begun, a cancellation or an interrupt does
+ * not stop it. If Synod cannot be reached, each call waits for 10 seconds, and so does its database connection.
  *
  * <p>It does not protect against a missing event: if the process dies after the commit and before the event is
- * published, nobody publishes it. Nor is there an event if a publisher is cancelled after its work and before its
- * value, as during the commit of a {@code @Transactional} method that it calls: put both annotations on one method.
+ * published, nobody publishes it. Nor is there an event if a publisher is cancelled after its work and before the
+ * request, as during the commit of a {@code @Transactional} method that it calls: put both annotations on one method.
  * An event that must never be missing has to be stored in the same transaction first (outbox table).
  */
 @Documented

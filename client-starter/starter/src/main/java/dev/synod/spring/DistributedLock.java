@@ -93,9 +93,9 @@ public @interface DistributedLock {
      * How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds. Before
      * Java 24, only 1,000 reactive or suspending calls wait at once; the others first wait for a thread, also for other
      * locks. At most 64 calls of a process are in the cluster's queue of one lock, and fewer if many locks are busy;
-     * other processes can overtake the rest. A process may have 1,000 holds in all, including those in queues; the
-     * last 100 are for calls that already have a lock. Without a free hold, or if Synod does not answer, a call tries
-     * for about 10 seconds longer, and then fails, whatever {@link #otherwise} says.
+     * other processes can overtake the rest. Calls that already have a lock count separately. A process may have 1,000
+     * holds in all, including those in queues; the last 100 are for such calls. Without a free hold, or if Synod does
+     * not answer, a call tries for about 10 seconds longer, and then fails, whatever {@link #otherwise} says.
      */
     String waitAtMost() default "5s";
 

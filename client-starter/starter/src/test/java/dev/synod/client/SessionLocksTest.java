@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Is a hold always one of the session that lives now, and is none left that nobody knows of? */
 class SessionLocksTest {
@@ -394,15 +395,24 @@ class SessionLocksTest {
     }
 
     /** A close counts as a release. The next holder would begin while the work here goes on. */
-    @Test
-    void aLostSessionWithALockDelayIsLeftToExpire() {
-        client.holds.add(() -> ScriptedClient.held("s1", 42));
-        locks.tryAcquire("ledger", LockOptions.EXCLUSIVE.withLockDelay(Duration.ofSeconds(30)), Duration.ZERO);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostSessionWithALockDelayIsLeftToExpire(boolean holderWakesFirst) {
+        var held = acquireWithDelay();
 
         timers.jump(Duration.ofMillis(9_600));
+        if (holderWakesFirst) {
+            held.close();
+        }
         timers.advance(Duration.ofSeconds(1));
 
-        assertThat(client.asked).contains("open s2").doesNotContain("close s1");
+        assertThat(client.asked).contains("open s2").doesNotContain("close s1", "release a");
+    }
+
+    private HeldLock acquireWithDelay() {
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+        var options = LockOptions.EXCLUSIVE.withLockDelay(Duration.ofSeconds(30));
+        return locks.tryAcquire("a", options, Duration.ZERO).orElseThrow();
     }
 
     @Test
@@ -419,13 +429,12 @@ class SessionLocksTest {
 
     @Test
     void aShutdownLetsTheSessionExpireIfALockWithADelayIsStillHeld() {
-        client.holds.add(() -> ScriptedClient.held("s1", 42));
-        var held = locks.tryAcquire("a", LockOptions.EXCLUSIVE.withLockDelay(Duration.ofSeconds(1)), Duration.ZERO);
+        var held = acquireWithDelay();
 
         keeper.close();
         timers.run();
 
-        assertThat(held.orElseThrow().isValid()).isFalse();
+        assertThat(held.isValid()).isFalse();
         assertThat(client.asked).doesNotContain("close s1", "release a");
     }
 }

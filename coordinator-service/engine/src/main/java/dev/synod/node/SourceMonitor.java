@@ -14,7 +14,7 @@ final class SourceMonitor {
     /** How many heartbeat intervals a source may be behind the president. */
     private static final int HEARTBEATS_BEHIND = 4;
 
-    /** The second change can undo the first. */
+    /** The second change is for the case that the next source is no better. */
     private static final int MOST_CHANGES = 2;
 
     /** Longer than a president remembers a redirect. Otherwise it would let all slow observers learn from itself. */
@@ -25,6 +25,9 @@ final class SourceMonitor {
 
     /** An observer that is behind its source expects large messages. A delay then says little about the source. */
     private boolean isUpToDate;
+
+    /** Whether no source has answered since the first change. */
+    private boolean isChanging;
 
     private Slot awaited = Slot.ZERO;
     private long awaitedSince;
@@ -39,6 +42,7 @@ final class SourceMonitor {
     /** Notes the last slot that the source knows. */
     void onNews(Slot announced) {
         isUpToDate = !lacks(announced);
+        isChanging = false;
     }
 
     /** Notes a slot that the president knows, from its answer to a read or a keep-alive. */
@@ -56,7 +60,7 @@ final class SourceMonitor {
     }
 
     boolean isSilent(long nanosWithoutNews) {
-        return isUpToDate && nanosWithoutNews > HEARTBEATS_OF_SILENCE * heartbeat;
+        return (isUpToDate || isChanging) && nanosWithoutNews > HEARTBEATS_OF_SILENCE * heartbeat;
     }
 
     boolean isBehind(long now) {
@@ -70,6 +74,7 @@ final class SourceMonitor {
             return false;
         }
         changes++;
+        isChanging = changes < MOST_CHANGES;
         changedAt = now;
         return true;
     }

@@ -76,6 +76,16 @@ class CutOffObserverTest {
         assertThat(publish()).isInstanceOf(Answer.Done.class);
     }
 
+    @Test
+    void itSoonFindsTheThirdVoterIfItsSourceFallsSilent() {
+        var source = observer().status().membership().source().orElseThrow();
+
+        table.silence(source);
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(observer().status().membership().source()).get().isNotIn(source, president());
+    }
+
     /** Else it could ask nodes that are gone again and again, and find the only one that is left by luck. */
     @Test
     void itAsksEachMemberBeforeItAsksOneAgain() {

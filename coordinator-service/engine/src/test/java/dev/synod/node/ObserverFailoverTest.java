@@ -87,7 +87,7 @@ class ObserverFailoverTest {
         var source = table.node(10).status().membership().source();
         int changes = 0;
         for (int step = 0; step < 80; step++) {
-            boolean isBlocked = step % 10 < 7;
+            boolean isBlocked = step % 10 < 4; // two news messages, but not the answer of a new source
             table.lose(message -> isBlocked && message instanceof PeerMessage.PresidentNews);
             table.advance(Duration.ofMillis(100));
             changes += source.equals(table.node(10).status().membership().source()) ? 0 : 1;
