@@ -69,13 +69,14 @@ class SaboteurTest {
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
             case ACCEPTS_BELOW_ITS_PROMISE -> 6;
             case HIDES_HOLDERS -> 13;
+            case SHOWS_TWO_HOLDERS -> 16;
             case TAKES_ASKED_FOR_PROMISED -> 39;
             case GOVERNS_AT_ONCE -> 21;
             case ENDS_BY_GARBAGE -> 41;
             case EXCLUDES_SLOW_SYNCS -> 53;
             case SPEAKS_FOR_A_LOST_DISK -> 9;
             case SENDS_ALL_AT_ONCE -> 78;
-            case FORGETS_AGES -> 150;
+            case FORGETS_AGES -> 111;
             default -> 1;
         };
     }

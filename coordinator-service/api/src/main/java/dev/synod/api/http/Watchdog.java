@@ -14,6 +14,9 @@ final class Watchdog {
     /** A timer keeps its connection in memory, so it is never set for longer. */
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A late check waits as long again, up to this time. The process has paused, so the answer may be unread. */
+    private static final long LONGEST_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     /** Not the timer of {@code CompletableFuture}: that also runs code of the application, which may block. */
     private static final ScheduledThreadPoolExecutor TIMER = timer();
 
@@ -25,6 +28,7 @@ final class Watchdog {
     private long checkAt = System.nanoTime();
     private long deadline;
     private boolean isRunning;
+    private boolean hadGrace;
 
     Watchdog(Runnable disconnect) {
         this.disconnect = disconnect;
@@ -49,8 +53,8 @@ final class Watchdog {
      * @throws SocketTimeoutException if it fails after the deadline
      */
     <T> T run(long by, Action<T> action) throws IOException {
-        begin(by);
         try {
+            begin(by);
             return action.run();
         } catch (IOException failed) {
             throw System.nanoTime() - by < 0 ? failed : new SocketTimeoutException("no answer in time");
@@ -62,6 +66,7 @@ final class Watchdog {
     private synchronized void begin(long by) {
         deadline = by;
         isRunning = true;
+        hadGrace = false;
         check();
     }
 
@@ -75,11 +80,16 @@ final class Watchdog {
             return;
         }
         long now = System.nanoTime();
+        if (deadline - now < 0 && !hadGrace) {
+            hadGrace = true;
+            deadline = now + Math.min(now - deadline, LONGEST_GRACE_NANOS);
+        }
         if (deadline - now <= 0) {
             disconnect.run();
         } else if (checkAt - now <= 0 || checkAt - deadline > 0) {
-            checkAt = now + Math.min(deadline - now, LONGEST_NANOS);
-            var unused = TIMER.schedule(this::check, checkAt - now, TimeUnit.NANOSECONDS);
+            long delay = Math.min(deadline - now, LONGEST_NANOS);
+            var unused = TIMER.schedule(this::check, delay, TimeUnit.NANOSECONDS);
+            checkAt = now + delay;
         }
     }
 }

@@ -45,6 +45,15 @@ class WatchdogTest {
         assertThat(idle.availablePermits()).isZero();
     }
 
+    @Test
+    void afterAPauseOfTheProcessThereIsTimeToReadTheAnswer() {
+        long woke = System.nanoTime();
+
+        assertTimesOut(-5_000);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - woke)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+    }
+
     private void assertTimesOut(int millis) {
         assertThatThrownBy(() -> watchdog.run(in(millis), () -> {
                     disconnected.acquireUninterruptibly();
