@@ -330,8 +330,8 @@ final class ClusterMaintenance {
                 || (!snapshots.lacksRoom() && consensus.configuration().hasDisks() && digests.difference().isEmpty());
     }
 
-    void onReadPosition(Slot through, long now) {
-        sync.onReadPosition(through, now);
+    void onReadPosition(Slot through) {
+        sync.onReadPosition(through);
     }
 
     void onElsewhere(NodeId from, PeerMessage.Elsewhere elsewhere, long now) {

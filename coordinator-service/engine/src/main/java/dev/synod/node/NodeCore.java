@@ -269,7 +269,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             case PeerMessage.AdminAnswer answer -> maintenance.onAdminDecision(answer);
             case ReadFrom answer -> {
                 reads.readPositionKnown(answer);
-                maintenance.onReadPosition(answer.through(), now);
+                maintenance.onReadPosition(answer.through());
             }
         }
     }

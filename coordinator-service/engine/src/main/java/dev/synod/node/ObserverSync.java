@@ -74,7 +74,7 @@ final class ObserverSync {
         this.readers = readers;
         this.hears = hears;
         heartbeat = settings.heartbeat().toNanos();
-        monitor = new SourceMonitor(consensus, heartbeat);
+        monitor = new SourceMonitor(consensus);
         toldAt = now;
         askedAt = now - HEARTBEATS_BETWEEN_REQUESTS * heartbeat;
     }
@@ -84,6 +84,7 @@ final class ObserverSync {
     }
 
     void heartbeatDue(long now) {
+        monitor.heartbeatDue();
         if (!needsSource()) {
             source = Optional.empty();
             silent.clear();
@@ -91,7 +92,7 @@ final class ObserverSync {
         } else {
             if (source.isEmpty() || now - toldAt > HEARTBEATS_TO_GIVE_UP * heartbeat) {
                 choose(now);
-            } else if (isLate(source.get(), now) && !isMember() && monitor.tryChange(now)) {
+            } else if (isLate(source.get()) && !isMember() && monitor.tryChange()) {
                 choose(president(), now); // it redirects to a voter that is alive
             }
             // The first request may be lost, because there is no connection yet. So until a source answers, the node
@@ -104,13 +105,13 @@ final class ObserverSync {
         connect();
     }
 
-    private boolean isLate(NodeId node, long now) {
-        return (monitor.isSilent(now - toldAt) && !hears.test(node))
-                || (monitor.isBehind(now) && president().filter(hears).isPresent());
+    private boolean isLate(NodeId node) {
+        return (monitor.isSilent() && !hears.test(node))
+                || (monitor.isBehind() && president().filter(hears).isPresent());
     }
 
-    void onReadPosition(Slot through, long now) {
-        monitor.onReadPosition(through, now);
+    void onReadPosition(Slot through) {
+        monitor.onReadPosition(through);
     }
 
     private boolean needsSource() {
@@ -201,6 +202,7 @@ final class ObserverSync {
             if (!next.equals(settings.self())) {
                 addresses.put(next, elsewhere.sources().getOrDefault(next, ""));
                 source = Optional.of(next);
+                monitor.reset();
                 toldAt = now;
                 if (++redirects <= MOST_REDIRECTS) {
                     ask(now);

@@ -5,6 +5,8 @@ import dev.synod.paxos.Slot;
 /**
  * Tells an observer when to leave a source that is silent or behind, since its clients wait for that source. The cause
  * may also be the observer's own link or processor. Then no other source is better, so such changes are few.
+ *
+ * <p>Its time is the number of this node's heartbeats. So a pause of this node does not count against the source.
  */
 final class SourceMonitor {
 
@@ -21,7 +23,8 @@ final class SourceMonitor {
     private static final int HEARTBEATS_TO_FORGET = 400;
 
     private final ConsensusDriver consensus;
-    private final long heartbeat;
+    private long now;
+    private long newsAt;
 
     /** An observer that is behind its source expects large messages. A delay then says little about the source. */
     private boolean isUpToDate;
@@ -34,19 +37,23 @@ final class SourceMonitor {
     private int changes;
     private long changedAt;
 
-    SourceMonitor(ConsensusDriver consensus, long heartbeat) {
+    SourceMonitor(ConsensusDriver consensus) {
         this.consensus = consensus;
-        this.heartbeat = heartbeat;
+    }
+
+    void heartbeatDue() {
+        now++;
     }
 
     /** Notes the last slot that the source knows. */
     void onNews(Slot announced) {
         isUpToDate = !lacks(announced);
         isChanging = false;
+        newsAt = now;
     }
 
     /** Notes a slot that the president knows, from its answer to a read or a keep-alive. */
-    void onReadPosition(Slot through, long now) {
+    void onReadPosition(Slot through) {
         if (!lacks(awaited)) {
             awaited = through;
             awaitedSince = now;
@@ -55,21 +62,22 @@ final class SourceMonitor {
 
     /** Forgets what it knows of the source. */
     void reset() {
+        newsAt = now;
         isUpToDate = false;
         awaited = Slot.ZERO;
     }
 
-    boolean isSilent(long nanosWithoutNews) {
-        return (isUpToDate || isChanging) && nanosWithoutNews > HEARTBEATS_OF_SILENCE * heartbeat;
+    boolean isSilent() {
+        return (isUpToDate || isChanging) && now - newsAt > HEARTBEATS_OF_SILENCE;
     }
 
-    boolean isBehind(long now) {
-        return isUpToDate && lacks(awaited) && now - awaitedSince > HEARTBEATS_BEHIND * heartbeat;
+    boolean isBehind() {
+        return isUpToDate && lacks(awaited) && now - awaitedSince > HEARTBEATS_BEHIND;
     }
 
     /** Counts a change of the source. Returns false if there were too many lately. */
-    boolean tryChange(long now) {
-        changes = now - changedAt > HEARTBEATS_TO_FORGET * heartbeat ? 0 : changes;
+    boolean tryChange() {
+        changes = now - changedAt > HEARTBEATS_TO_FORGET ? 0 : changes;
         if (changes == MOST_CHANGES) {
             return false;
         }

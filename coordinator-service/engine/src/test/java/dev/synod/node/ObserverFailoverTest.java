@@ -69,6 +69,18 @@ class ObserverFailoverTest {
         assertAllAnswer(node -> node.read(state -> 1, WITHIN), Duration.ofMillis(400));
     }
 
+    /** Its timer may come before the messages that have arrived meanwhile. */
+    @Test
+    void anObserverDoesNotBlameItsSourceForItsOwnPause() {
+        var source = table.node(10).status().membership().source();
+        table.lose(message -> message instanceof PeerMessage.PresidentNews);
+
+        table.keepBusy(new NodeId(10), Duration.ofMillis(700));
+        table.advance(Duration.ofMillis(750));
+
+        assertThat(table.node(10).status().membership().source()).isEqualTo(source);
+    }
+
     /** If it chose by itself, it might take the dead one, and wait there for much longer. */
     @Test
     void observersReturnToALateSourceIfTheOtherOneIsDead() {
