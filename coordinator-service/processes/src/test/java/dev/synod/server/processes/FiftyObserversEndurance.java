@@ -126,7 +126,7 @@ class FiftyObserversEndurance {
                 Optional.of(address),
                 Optional.empty(),
                 Duration.ofMillis(50),
-                Duration.ofMillis(400),
+                Duration.ofSeconds(5), // a collection in the heap of 53 nodes must not replace the president
                 NodeSettings.Limits.STANDARD,
                 FeatureLevel.NEWEST);
         var node = new Node(settings, new NodePorts(
@@ -189,7 +189,8 @@ class FiftyObserversEndurance {
         var slot = member.node().status().chosenThrough();
         Await.until("all have learned it", Duration.ofSeconds(30), () -> running.values().stream()
                 .noneMatch(other -> other.node().status().appliedThrough().isBelow(slot)));
-        return (cpu(presiding()) - before) / 1e3 / COMMANDS;
+        assertThat(presiding()).as("the president whose time is measured").isSameAs(member);
+        return (cpu(member) - before) / 1e3 / COMMANDS;
     }
 
     private Command take() {
