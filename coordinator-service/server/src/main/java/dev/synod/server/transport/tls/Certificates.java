@@ -3,6 +3,8 @@ package dev.synod.server.transport.tls;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
@@ -52,7 +54,18 @@ public final class Certificates {
         engine.setUseClientMode(false);
         engine.setNeedClientAuth(true);
         engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+        engine.setEnabledCipherSuites(fastestFirst(engine.getEnabledCipherSuites()));
         return engine;
+    }
+
+    /**
+     * A JVM uses the processor's instructions for AES only in optimized code, which a new voter does not have yet, and
+     * a sidecar never has. Without them, AES-GCM takes five times as long as ChaCha20-Poly1305.
+     */
+    private static String[] fastestFirst(String[] suites) {
+        return Arrays.stream(suites)
+                .sorted(Comparator.comparing(suite -> !suite.equals("TLS_CHACHA20_POLY1305_SHA256")))
+                .toArray(String[]::new);
     }
 
     /** For one outgoing connection. It also checks that the peer's certificate is valid for the host. */
