@@ -13,6 +13,7 @@ class ActiveSession {
     private final String session;
     private final Timers timers;
     private final LateRequests late = new LateRequests();
+    private final SessionClock clock = new SessionClock();
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
@@ -39,6 +40,10 @@ class ActiveSession {
 
     LateRequests late() {
         return late;
+    }
+
+    SessionClock clock() {
+        return clock;
     }
 
     boolean isAlive() {

@@ -53,7 +53,8 @@ public final class SessionEvents implements Events {
                 Optional.empty());
         var key = UUID.randomUUID().toString();
         try {
-            return despiteInterrupt(() -> client.publish(topic, List.of(request), key).get(0));
+            return despiteInterrupt(() -> active.clock().command(() -> client.publish(topic, List.of(request), key)))
+                    .get(0);
         } catch (SynodException.Refused refused) {
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);

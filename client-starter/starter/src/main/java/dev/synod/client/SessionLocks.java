@@ -264,11 +264,11 @@ public final class SessionLocks implements Locks {
                     var left = left(end);
                     boolean isLast = left.compareTo(ONE_WAIT) <= 0;
                     isQueued |= !isLast;
-                    var token = wanted.ask(
+                    var token = active.clock().command(() -> wanted.ask(
                             hold,
                             active.session(),
                             isLast ? Duration.ofMillis(left.toMillis()) : ONE_WAIT,
-                            isLast ? Optional.empty() : Optional.of(true));
+                            isLast ? Optional.empty() : Optional.of(true)));
                     if (token.isPresent()) {
                         return admitted(token.get());
                     }
@@ -334,7 +334,7 @@ public final class SessionLocks implements Locks {
 
         private PersistentRelease release() {
             return new PersistentRelease("the lock " + wanted.name(), active, executor, () -> {
-                wanted.release(hold);
+                active.clock().release(() -> wanted.release(hold));
                 active.late().giveUp(hold);
             });
         }

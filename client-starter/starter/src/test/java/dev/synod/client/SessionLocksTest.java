@@ -301,8 +301,9 @@ class SessionLocksTest {
         });
         client.releases.add(() -> said.add(CausalContextHolder.current()));
 
+        var held = locks.acquire("ledger", Duration.ZERO);
         CausalContextHolder.with(known, () -> {
-            locks.acquire("ledger", Duration.ZERO).close();
+            held.close();
             return known;
         });
         timers.advance(Duration.ofSeconds(1));
