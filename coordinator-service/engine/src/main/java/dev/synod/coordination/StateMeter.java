@@ -42,7 +42,7 @@ public final class StateMeter {
     /** Each distinct causal context is stored and counted once. */
     private final Map<CausalContext, Shared> contexts = new LinkedHashMap<>();
     /** How many stored vectors have each process. They share its name, and keep it after the process is retired. */
-    private final Map<String, Integer> names = new LinkedHashMap<>();
+    private final Map<String, int[]> names = new LinkedHashMap<>();
 
     private Counting counting = Counting.PARTIAL;
     private long nameBytes;
@@ -97,7 +97,11 @@ public final class StateMeter {
     /** Notes that one more vector is stored. */
     public void storeNames(VectorClock vector) {
         vector.forEach((process, count) -> {
-            if (names.merge(process, 1, Integer::sum) == 1) {
+            int[] uses = names.get(process);
+            if (uses != null) {
+                uses[0]++;
+            } else {
+                names.put(process, new int[] {1});
                 nameBytes += NAME + sizeOfName(process);
             }
         });
@@ -106,7 +110,9 @@ public final class StateMeter {
     /** Notes that a vector is no longer stored. */
     public void removeNames(VectorClock vector) {
         vector.forEach((process, count) -> {
-            if (names.computeIfPresent(process, (same, uses) -> uses == 1 ? null : uses - 1) == null) {
+            int[] uses = names.get(process);
+            if (uses == null || --uses[0] == 0) {
+                names.remove(process);
                 nameBytes -= NAME + sizeOfName(process);
             }
         });

@@ -6,6 +6,15 @@ final class ProcessNameRule {
     private static final int LONGEST_NAME = 200;
     private static final int MOST_DIGITS = 18;
 
+    /** Which ASCII characters a name may have. The names of pods are random, so a chain of tests would be slow. */
+    private static final boolean[] IS_ALLOWED = new boolean[128];
+
+    static {
+        for (char each = 0; each < IS_ALLOWED.length; each++) {
+            IS_ALLOWED[each] = isLetterOrDigit(each) || "._:-".indexOf(each) >= 0;
+        }
+    }
+
     private ProcessNameRule() {}
 
     /** Returns {@code process} if it is valid. Otherwise throws an exception whose message says what to write. */
@@ -31,7 +40,7 @@ final class ProcessNameRule {
         }
         for (int i = 1; i < end; i++) {
             char next = process.charAt(i);
-            if (!isLetterOrDigit(next) && next != '.' && next != '_' && next != ':' && next != '-') {
+            if (next >= IS_ALLOWED.length || !IS_ALLOWED[next]) {
                 return false;
             }
         }

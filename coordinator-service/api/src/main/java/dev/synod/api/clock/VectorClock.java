@@ -183,7 +183,7 @@ public final class VectorClock {
     }
 
     /** Says which clock has the next component: below 0 this one, above 0 the other, 0 both. */
-    @SuppressWarnings("ReferenceEquality") // If both clocks share the array, the names are equal.
+    @SuppressWarnings("ReferenceEquality") // It only saves time: clocks often share the array, or names.
     private int order(int mine, VectorClock other, int theirs) {
         if (processes == other.processes) {
             return 0;
@@ -191,7 +191,10 @@ public final class VectorClock {
         if (mine == processes.length) {
             return 1;
         }
-        return theirs == other.processes.length ? -1 : processes[mine].compareTo(other.processes[theirs]);
+        if (theirs == other.processes.length) {
+            return -1;
+        }
+        return processes[mine] == other.processes[theirs] ? 0 : processes[mine].compareTo(other.processes[theirs]);
     }
 
     /** A total order in which only equal clocks are 0 apart. It has no causal meaning. */
@@ -214,24 +217,35 @@ public final class VectorClock {
     }
 
     /** Returns an equal clock with these instances of the names. Clocks that share their names take less memory. */
+    @SuppressWarnings("ReferenceEquality") // the instances are what matters
     public VectorClock withNames(UnaryOperator<String> same) {
-        String[] names = processes.clone();
-        Arrays.setAll(names, i -> same.apply(names[i]));
-        return sorted(names, counts);
+        String[] names = new String[processes.length];
+        boolean hasThem = true;
+        for (int i = 0; i < names.length; i++) {
+            names[i] = same.apply(processes[i]);
+            hasThem &= names[i] == processes[i];
+        }
+        return hasThem ? this : sorted(names, counts);
     }
 
     /** Returns the clock with only the processes that pass the test; this clock if all pass. */
     public VectorClock retain(Predicate<String> passes) {
-        String[] names = new String[processes.length];
-        long[] kept = new long[processes.length];
         int size = 0;
-        for (int i = 0; i < processes.length; i++) {
+        while (size < processes.length && passes.test(processes[size])) {
+            size++;
+        }
+        if (size == processes.length) {
+            return this;
+        }
+        String[] names = processes.clone();
+        long[] kept = counts.clone();
+        for (int i = size + 1; i < processes.length; i++) {
             if (passes.test(processes[i])) {
                 names[size] = processes[i];
                 kept[size++] = counts[i];
             }
         }
-        return size == processes.length ? this : sorted(Arrays.copyOf(names, size), Arrays.copyOf(kept, size));
+        return sorted(Arrays.copyOf(names, size), Arrays.copyOf(kept, size));
     }
 
     /** The number of characters that the components take as text, without {@link #FLOOR} and {@link #CLUSTER}. */
@@ -293,7 +307,7 @@ public final class VectorClock {
 
     @Override
     public String toString() {
-        var text = new StringBuilder(24 * processes.length);
+        var text = new StringBuilder(40 * processes.length);
         for (int i = 0; i < processes.length; i++) {
             text.append(i == 0 ? "" : ",").append(processes[i]).append('=').append(counts[i]);
         }

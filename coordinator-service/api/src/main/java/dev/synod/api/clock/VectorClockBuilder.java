@@ -5,15 +5,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds a vector clock from components in any order, and checks each component. */
-final class VectorClockBuilder {
+public final class VectorClockBuilder {
 
     private String[] processes = new String[8];
     private long[] counts = new long[8];
     private int size;
     private boolean isAscending = true;
 
-    void add(String process, long count) {
-        ProcessNameRule.checked(process);
+    /** @throws IllegalArgumentException if the name is not valid or that of the last one, or the count is below 1 */
+    public void add(String process, long count) {
+        addChecked(ProcessNameRule.checked(process), count);
+    }
+
+    /** As {@link #add}, for a name that is known to be valid. */
+    void addChecked(String process, long count) {
         if (count < 1) {
             throw new IllegalArgumentException(
                     "the component of " + process + " must be 1 or more, not " + count + "; leave it out if it is 0");
@@ -31,7 +36,8 @@ final class VectorClockBuilder {
         counts[size++] = count;
     }
 
-    VectorClock clock() {
+    /** @throws IllegalArgumentException if a process was added twice */
+    public VectorClock clock() {
         if (!isAscending) {
             sort();
         }

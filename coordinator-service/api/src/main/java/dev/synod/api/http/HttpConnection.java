@@ -53,7 +53,6 @@ public final class HttpConnection implements Closeable {
     private volatile Socket socket = new Socket();
     private volatile Optional<SocketChannel> channel = Optional.empty();
     private volatile boolean isOver;
-    private long deadline;
     private int next;
     private int end;
 
@@ -139,11 +138,11 @@ public final class HttpConnection implements Closeable {
      * @throws IOException if its outcome is unknown
      */
     public Answer send(Request request, Duration within) throws IOException {
-        deadline = System.nanoTime() + within.toNanos();
+        long deadline = System.nanoTime() + within.toNanos();
         byte[] message = message(request);
         boolean isWhole = false;
         try {
-            connect();
+            connect(deadline);
             var answer = watchdog.run(deadline, () -> {
                 socket.getOutputStream().write(message);
                 return answer();
@@ -178,13 +177,13 @@ public final class HttpConnection implements Closeable {
     }
 
     /** Connects, unless the connection of the last request is still open. */
-    private void connect() throws IOException {
+    private void connect(long deadline) throws IOException {
         if (isOpen()) {
             return;
         }
         disconnect();
         try {
-            connectAgain();
+            connectAgain(deadline);
         } catch (IOException failed) {
             throw new NotConnectedException(failed);
         }
@@ -209,7 +208,7 @@ public final class HttpConnection implements Closeable {
         }
     }
 
-    private void connectAgain() throws IOException {
+    private void connectAgain(long deadline) throws IOException {
         long by = Math.min(deadline, System.nanoTime() + toConnect.toNanos());
         boolean isSecure = url.getScheme().equalsIgnoreCase("https");
         int port = url.getPort() >= 0 ? url.getPort() : isSecure ? 443 : 80;
@@ -348,14 +347,16 @@ public final class HttpConnection implements Closeable {
 
     private String line() throws IOException {
         line.setLength(0);
-        fill();
-        for (byte read = buffer[next++]; read != '\n'; read = buffer[next++]) {
-            if (read != '\r') {
-                line.append((char) read);
-            }
+        do {
             fill();
-        }
-        return line.toString();
+            int from = next;
+            while (next < end && buffer[next] != '\n') {
+                next++;
+            }
+            line.append(new String(buffer, from, next - from, StandardCharsets.ISO_8859_1));
+        } while (next == end);
+        next++;
+        return line.toString().stripTrailing();
     }
 
     private void fill() throws IOException {

@@ -3,6 +3,7 @@ package dev.synod.coordination.codec;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
+import dev.synod.api.clock.VectorClockBuilder;
 import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.LockMode;
@@ -22,7 +23,6 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Writes and reads the common parts of commands and states. The numbers follow the rule of {@link CommandCodec}. */
@@ -243,14 +243,16 @@ public final class Parts {
 
     private static VectorClock vector(Reader in, Function<Reader, String> process) {
         int count = in.count();
-        var components = new TreeMap<String, Long>();
+        var components = new VectorClockBuilder();
+        String last = "";
         for (int i = 0; i < count; i++) {
             String next = process.apply(in);
-            if (!components.isEmpty() && components.lastKey().compareTo(next) >= 0) {
+            if (last.compareTo(next) >= 0) {
                 throw Reader.malformed("components that are not in order");
             }
-            components.put(next, in.number());
+            components.add(next, in.number());
+            last = next;
         }
-        return VectorClock.from(components);
+        return components.clock();
     }
 }

@@ -220,7 +220,7 @@ public final class ProcessTable {
         if (publisher == null || publisher.published() < count) {
             return known.lamport().time(); // a reader knows more than this node has applied
         }
-        int next = publisher.kept().firstFrom(count);
+        int next = count == publisher.published() ? publisher.kept().size() : publisher.kept().firstFrom(count);
         return next == publisher.kept().size()
                 ? publisher.newestLamport()
                 : publisher.kept().get(next).stamp().lamport().time();
