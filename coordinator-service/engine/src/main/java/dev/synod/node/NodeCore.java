@@ -386,6 +386,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         state.replace(contents.state());
         commands.ledgerSkipped();
         commands.presidencyOpened(contents.foundation().opened());
+        reads.presidencyOpened();
         expirations.replaceAll(state.running(), now);
     }
 
