@@ -21,6 +21,8 @@ final class HoldQuota {
 
     private static final int UNRESERVED = 900;
     private static final int SCARCE = 920;
+    private static final int WITH_ONE_LOCK = 940;
+    private static final int WITH_TWO_LOCKS = 960;
     private static final int ALL = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(SessionLocks.class);
 
@@ -39,8 +41,8 @@ final class HoldQuota {
     private static int limit(int depth) {
         return switch (depth) {
             case 0 -> UNRESERVED;
-            case 1 -> 940;
-            default -> Math.min(ALL, 958 + depth);
+            case 1 -> WITH_ONE_LOCK;
+            default -> Math.min(ALL, WITH_TWO_LOCKS + depth - 2);
         };
     }
 

@@ -27,7 +27,7 @@ final class AdapterWork implements SessionWork {
         var all = holders.get();
         boolean hasEnded = Polling.until(() -> held(all) == 0, patience);
         if (!hasEnded) {
-            LOG.warn("closing the session although {} locks were still held after {}", held(all), patience);
+            LOG.warn("giving up the session although {} locks were still held after {}", held(all), patience);
         }
         return hasEnded;
     }

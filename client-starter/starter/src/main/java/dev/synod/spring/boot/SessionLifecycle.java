@@ -93,7 +93,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     }
 
     private void closeLate() {
-        LOG.warn("closing the session although the application has not stopped after {}", patience);
+        LOG.warn("giving up the session although the application has not stopped after {}", patience);
         close();
     }
 
@@ -109,7 +109,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
             hasEnded &= work.awaitEnd(limit.get());
         }
         if (!advice.awaitCalls(limit.get())) {
-            LOG.warn("closing the session although calls were still running after {}", patience);
+            LOG.warn("giving up the session although calls were still running after {}", patience);
             return false;
         }
         return hasEnded;

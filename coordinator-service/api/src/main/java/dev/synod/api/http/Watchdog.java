@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Closes one connection if an action on it takes too long. Many quick actions share one timer. A socket's own timeout
- * would cost each read six system calls, or in a virtual thread two wake-ups of the JDK's timer.
+ * would cost each read more system calls, or in a virtual thread two wake-ups of the JDK's timer.
  */
 final class Watchdog {
 
