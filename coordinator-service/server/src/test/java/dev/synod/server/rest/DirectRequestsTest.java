@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -64,18 +66,41 @@ class DirectRequestsTest {
         http.post("/v1/sessions/" + session + "/keep-alive", "").is(200);
         http.post("/v1/topics/" + lock + "/events", "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":{}}")
                 .is(201);
+        http.get("/v1/topics/" + lock + "/events?wait=1ms&key=a%3Ab").is(200);
 
         assertThat(servedByMvc).isEmpty();
         assertThat(send("GET", hold, "", SAME_FORMAT).statusCode()).isEqualTo(404);
         Eventually.await("Spring MVC says that it has served this", () -> servedByMvc.contains("GET " + hold));
     }
 
-    @Test
-    void haveTheSameAnswers() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"application/json;charset=UTF-8", "application/json; charset=utf-8"})
+    void mayNameTheirCharset(String type) throws IOException, InterruptedException {
+        var request = http.to("/v1/locks/" + Http.unique("lock") + "/holds/a")
+                .headers("Content-Type", type, "Accept", "application/json, text/plain, */*")
+                .PUT(BodyPublishers.ofString("{\"session\":\"" + http.session() + "\"}"));
+
+        assertThat(http.client().send(request.build(), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+        assertThat(servedByMvc).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"application/json", "application/json, application/*+json", "application/json, text/plain, */*"})
+    void haveTheSameAnswers(String accept) throws IOException, InterruptedException {
         String lock = Http.unique("lock");
         String held = "{\"session\":\"" + http.session() + "\"}";
         String other = "{\"session\":\"" + http.session() + "\"}";
+        String events = "/v1/topics/" + lock + "/events";
+        String event = "{\"session\":\"%s\",\"type\":\"t\",\"key\":\"a:b\",\"data\":\"%s\"}";
+        http.post(events, event.formatted(http.session(), "é".repeat(30_000))).is(201);
         var requests = List.of(
+                List.of("GET", events + "?key=a%3Ab", ""),
+                List.of("GET", events + "?format=cloudevents", ""),
+                List.of("GET", events + "?format=shiviz", ""),
+                List.of("GET", "/v1/events/nobody%401:1", ""),
+                List.of("GET", "/v1/locks/a%3Ab", ""),
+                List.of("GET", "/v1/locks/a%253Ab", ""),
                 List.of("PUT", "/v1/locks/" + lock + "/holds/a", held),
                 List.of("PUT", "/v1/locks/" + lock + "/holds/b", other),
                 List.of("PUT", "/v1/locks/" + lock + "/holds/b", "{\"session\":\"nobody\"}"),
@@ -89,7 +114,7 @@ class DirectRequestsTest {
                 List.of("DELETE", "/v1/locks/" + lock + "/holds/a", ""));
 
         for (var request : requests) {
-            var direct = send(request.get(0), request.get(1), request.get(2), "application/json");
+            var direct = send(request.get(0), request.get(1), request.get(2), accept);
             var usual = send(request.get(0), request.get(1), request.get(2), SAME_FORMAT);
 
             assertThat(direct.statusCode()).as("%s", request).isEqualTo(usual.statusCode());

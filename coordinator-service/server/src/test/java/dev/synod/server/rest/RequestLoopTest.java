@@ -8,6 +8,7 @@ import dev.synod.server.rest.ScriptedCoordinator.Asked;
 import dev.synod.server.rest.connection.TakenPlaces;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.web.util.UriUtils;
 
 /** Frequent requests need no thread of their own. All that could block the event loop gets one. */
 @RestDoorTest
@@ -68,6 +70,25 @@ class RequestLoopTest {
         assertThat(onTheLoop(request("DELETE", lock + "/holds/a", ""))).contains(" 204 ");
         assertThat(onTheLoop(request("POST", "/v1/sessions/" + session + "/keep-alive", ""))).contains(" 200 ");
         assertThat(onTheLoop(request("POST", "/v1/topics/loop/events", event))).contains(" 201 ");
+    }
+
+    @Test
+    void servesNamesThatAreEncodedAsByTheStarter() {
+        String session = http.session();
+        String keepAlive = "/v1/sessions/" + UriUtils.encode(session, StandardCharsets.UTF_8) + "/keep-alive";
+        String hold = lock + UriUtils.encode("._-:17", StandardCharsets.UTF_8) + "/holds/a";
+
+        assertThat(onTheLoop(request("POST", keepAlive, ""))).contains(" 200 ");
+        assertThat(onTheLoop(request("PUT", hold, of(session, "0s")))).contains(" 200 ", "._-:17\"");
+    }
+
+    @Test
+    void servesALongHeaderAndAnEventOfSomeKilobytes() {
+        String data = "x".repeat(4_000);
+        String event = "{\"session\":\"" + http.session() + "\",\"type\":\"t\",\"data\":\"" + data + "\"}";
+        String publish = request("POST", "/v1/topics/loop/events", event);
+
+        assertThat(onTheLoop(publish.replace("Host:", "Padding: " + data + "\r\nHost:"))).contains(" 201 ", data);
     }
 
     @Test

@@ -164,6 +164,8 @@ class SecuredRequestsTest {
         isRefused(request("GET " + lock, "Authorization: Bearer a.forged.jwt\r\n", ""), 401);
         isRefused(request("GET /v1/locks/bank", TOKEN, ""), 403);
         isRefused(request("POST /v1/sessions/bank@1/keep-alive", TOKEN, ""), 403);
+        isRefused(request("POST /v1/sessions/bank%401/keep-alive", TOKEN, ""), 403);
+        isRefused(request("GET /v1/topics/bank/events", TOKEN, ""), 403);
         isRefused(request("PUT " + lock + "/holds/a", TOKEN, hold("bank@1")), 403);
         isRefused(request("POST /v1/topics/shop/events", TOKEN, event("bank@1", 10)), 403);
     }
@@ -286,7 +288,7 @@ class SecuredRequestsTest {
     void leavesALongHeaderToTomcatWhichHasTheLimit() {
         onTheLoop(request("GET " + lock, TOKEN, ""), 200);
 
-        assertThat(client.ask(request("GET " + lock, TOKEN + pad(3_000), ""))).contains(" 200 ");
+        assertThat(client.ask(request("GET " + lock, TOKEN + pad(9_000), ""))).contains(" 200 ");
         assertThat(coordinator.lastThread().isVirtual()).isTrue();
     }
 

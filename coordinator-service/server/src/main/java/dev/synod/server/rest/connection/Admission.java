@@ -44,6 +44,7 @@ public final class Admission {
 
     private final LongAdder refused = new LongAdder();
     private final HeapLimits limits;
+    private final LargeBuffers largeBuffers;
     private final Predicate<HttpServletRequest> isKnown;
     private final AIMDLimit ordinary;
     private final byte[] refusal;
@@ -57,6 +58,7 @@ public final class Admission {
     public Admission(HeapLimits limits, JsonMapper mapper, Predicate<HttpServletRequest> isKnown) {
         this.limits = limits;
         this.isKnown = isKnown;
+        largeBuffers = new LargeBuffers(limits.requests());
         int most = RequestPriority.ORDINARY.share(limits.requests());
         ordinary = AIMDLimit.newBuilder()
                 .timeout(SLOW.toNanos(), TimeUnit.NANOSECONDS)
@@ -77,6 +79,10 @@ public final class Admission {
 
     HeapLimits limits() {
         return limits;
+    }
+
+    LargeBuffers largeBuffers() {
+        return largeBuffers;
     }
 
     /** The requests that were refused before Tomcat saw them. */

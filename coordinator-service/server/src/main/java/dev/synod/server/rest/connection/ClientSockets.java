@@ -14,11 +14,11 @@ final class ClientSockets {
     }
 
     /**
-     * Adds what has arrived to the buffer, which must have fewer bytes than {@link WatchedProtocol#SOCKET_BUFFER}.
+     * Adds what has arrived to the buffer. With TLS, it must have less than {@link WatchedProtocol#SOCKET_BUFFER}.
      *
      * @return false if the client has ended its stream
      */
-    static boolean read(NioSocketWrapper socket) throws IOException {
+    private static boolean read(NioSocketWrapper socket) throws IOException {
         var buffers = socket.getSocketBufferHandler();
         buffers.configureReadBufferForWrite();
         if (buffers.getReadBuffer().position() > 0 && socket.getSocket() instanceof SecureNioChannel secure) {
@@ -27,6 +27,15 @@ final class ClientSockets {
             buffers.expand(WatchedProtocol.SOCKET_BUFFER + record);
         }
         return socket.getSocket().read(buffers.getReadBuffer()) >= 0;
+    }
+
+    /** As {@link #read}, but reads on if a full buffer can be enlarged. */
+    static boolean readRequest(NioSocketWrapper socket, LargeBuffers large) throws IOException {
+        if (!read(socket)) {
+            return false;
+        }
+        boolean isFull = !socket.getSocketBufferHandler().getReadBuffer().hasRemaining();
+        return !(isFull && large.enlarge(socket)) || read(socket);
     }
 
     /**

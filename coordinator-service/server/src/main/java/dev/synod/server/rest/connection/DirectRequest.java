@@ -79,7 +79,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return known;
     }
 
-    /** Whether everybody reads the request in the same way: no encoded characters, a host, no header twice. */
+    /** Whether everybody reads the request in the same way: no unusual characters, a host, no header twice. */
     boolean isPlain() {
         var all = fields();
         for (int i = 1; i < all.size(); i++) {
@@ -90,10 +90,20 @@ final class DirectRequest extends HttpServletRequestWrapper {
             }
         }
         return isHost(getHeader("Host"))
-                && isEach(path, DirectRequest::isPlain)
+                && isEach(decodedPath(), DirectRequest::isPlain)
                 && !path.contains("//")
                 && !path.contains("/.")
-                && (query == null || isQuery(query));
+                && (query == null || isQuery(decoded(query)));
+    }
+
+    /** The path with its names as the endpoint gets them, if the request {@link #isPlain()}. */
+    String decodedPath() {
+        return decoded(path);
+    }
+
+    /** Decodes the two characters of names and session ids that clients encode, as the starter does. */
+    private static String decoded(String text) {
+        return text.indexOf('%') < 0 ? text : text.replace("%3A", ":").replace("%40", "@");
     }
 
     /** Tomcat ignores or refuses a parameter without a name. */
@@ -138,10 +148,10 @@ final class DirectRequest extends HttpServletRequestWrapper {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     }
 
-    /** With TLS, a socket's buffer also has room for requests to which Tomcat must apply its limits. */
+    /** A socket's buffer may also have room for requests to which Tomcat must apply its limits. */
     boolean isSmall() {
         int target = path.length() + (query == null ? 0 : query.length());
-        return Math.max(target + header.length(), body.length) <= WatchedProtocol.SOCKET_BUFFER;
+        return target + header.length() <= LargeBuffers.BYTES / 2 && body.length <= LargeBuffers.BYTES;
     }
 
     RequestPriority priority() {
@@ -220,7 +230,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
     @Override
     public Map<String, String[]> getParameterMap() {
         Map<String, List<String>> given = new LinkedHashMap<>();
-        for (var pair : query == null || query.isEmpty() ? new String[0] : query.split("&")) {
+        for (var pair : query == null || query.isEmpty() ? new String[0] : decoded(query).split("&")) {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             given.computeIfAbsent(name, first -> new ArrayList<>(1)).add(equals < 0 ? "" : pair.substring(equals + 1));

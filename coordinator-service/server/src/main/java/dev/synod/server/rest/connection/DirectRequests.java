@@ -15,8 +15,10 @@ import dev.synod.service.NodeClient;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
@@ -34,12 +36,17 @@ import tools.jackson.core.JacksonException;
  * itself. Most of that time goes to the JVM's compilers, which must first compile them.
  *
  * <p>It calls the same endpoints after the same checks. Whatever is unusual is left to Tomcat, as if this class did not
- * exist: other formats, encoded characters, bodies that cannot be read. So only Tomcat and Spring MVC refuse requests
+ * exist: other formats, unusual characters, bodies that cannot be read. So only Tomcat and Spring MVC refuse requests
  * for their form, their path or their method.
  */
 public final class DirectRequests {
 
-    private static final String ANYTHING = "*/*";
+    /** The usual ways to ask for JSON. The last two are those of Spring's RestTemplate and of axios. */
+    private static final Set<String> ACCEPTING_JSON =
+            Set.of("*/*", MediaTypes.JSON, "application/json, application/*+json", "application/json, text/plain, */*");
+
+    private static final Set<String> JSON_TYPES =
+            Set.of(MediaTypes.JSON, "application/json;charset=utf-8", "application/json; charset=utf-8");
 
     /** A stopping instance waits so long for the last answers. Without a quorum, they take a request's whole time. */
     private static final long LAST_SECONDS = NodeClient.REQUEST_TIME.toSeconds() + 1;
@@ -104,7 +111,7 @@ public final class DirectRequests {
         if (!request.isPlain()) {
             return Optional.empty();
         }
-        var path = EndpointTable.segments(request.getRequestURI());
+        var path = EndpointTable.segments(request.decodedPath());
         var endpoint = endpoints.find(request.getMethod(), path).filter(wanted);
         if (endpoint.isEmpty() || !isOrdinary(request, endpoint.get()) || !isAccepted(request)) {
             return Optional.empty();
@@ -144,11 +151,12 @@ public final class DirectRequests {
 
     private static boolean isOrdinary(DirectRequest request, Endpoint endpoint) {
         var accept = request.getHeader("Accept");
+        var type = request.getHeader("Content-Type");
         boolean hasBody = request.body().length > 0;
         return request.isSmall()
-                && (accept == null || accept.equals(ANYTHING) || accept.equals(MediaTypes.JSON))
+                && (accept == null || ACCEPTING_JSON.contains(accept))
                 && endpoint.body().map(needed -> needed == hasBody).orElse(true)
-                && (!hasBody || MediaTypes.JSON.equals(request.getHeader("Content-Type")));
+                && (!hasBody || (type != null && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT))));
     }
 
     /**
@@ -187,7 +195,7 @@ public final class DirectRequests {
             this.socket = socket;
             this.connection = connection;
             this.admission = admission;
-            response = new DirectResponse(socket, this::addHeaders);
+            response = new DirectResponse(socket, admission.largeBuffers(), this::addHeaders);
             running.register();
             call.request().setAttribute(ClientConnection.ATTRIBUTE, connection);
             call.request().setRemoteAddr(socket.getRemoteAddr());

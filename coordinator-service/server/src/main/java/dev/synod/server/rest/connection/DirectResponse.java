@@ -24,6 +24,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
     private static final int CHUNK = 16 << 10;
 
     private final SocketWrapperBase<?> socket;
+    private final LargeBuffers largeBuffers;
     private final Consumer<DirectResponse> beforeHead;
 
     /** Each line has a line break before it and after it. */
@@ -35,9 +36,10 @@ final class DirectResponse extends HttpServletResponseWrapper {
     private boolean mayBlock = true;
 
     /** @param beforeHead may add the last headers */
-    DirectResponse(SocketWrapperBase<?> socket, Consumer<DirectResponse> beforeHead) {
+    DirectResponse(SocketWrapperBase<?> socket, LargeBuffers largeBuffers, Consumer<DirectResponse> beforeHead) {
         super(UNSUPPORTED);
         this.socket = socket;
+        this.largeBuffers = largeBuffers;
         this.beforeHead = beforeHead;
     }
 
@@ -118,7 +120,14 @@ final class DirectResponse extends HttpServletResponseWrapper {
     }
 
     private void write(byte[] bytes) throws IOException {
-        socket.write(mayBlock, bytes, 0, bytes.length);
+        write(bytes, bytes.length);
+    }
+
+    private void write(byte[] bytes, int length) throws IOException {
+        if (length > WatchedProtocol.SOCKET_BUFFER) {
+            largeBuffers.enlarge(socket);
+        }
+        socket.write(mayBlock, bytes, 0, length);
     }
 
     private final class Body extends ServletOutputStream {
@@ -151,7 +160,7 @@ final class DirectResponse extends HttpServletResponseWrapper {
             }
             if (size > 0) {
                 DirectResponse.this.write((Integer.toHexString(size) + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                socket.write(mayBlock, bytes, 0, size);
+                DirectResponse.this.write(bytes, size);
                 DirectResponse.this.write(new byte[] {'\r', '\n'});
                 size = 0;
             }

@@ -22,7 +22,7 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The endpoints of the API that read and answer only JSON, as Spring MVC has found them. */
+/** The endpoints of the API that read only JSON and can answer with it, as Spring MVC has found them. */
 final class EndpointTable {
 
     private static final String API = "/v1/";
@@ -137,7 +137,8 @@ final class EndpointTable {
 
     private void add(RequestMappingInfo info, HandlerMethod handler) {
         var operation = handler.getMethodAnnotation(ApiOperation.class);
-        boolean isJson = info.getProducesCondition().getProducibleMediaTypes().stream().allMatch(this::isJson)
+        var produced = info.getProducesCondition().getProducibleMediaTypes();
+        boolean isJson = (produced.isEmpty() || produced.contains(MediaType.APPLICATION_JSON))
                 && info.getConsumesCondition().getConsumableMediaTypes().stream().allMatch(this::isJson);
         if (operation == null || !isJson) {
             return;

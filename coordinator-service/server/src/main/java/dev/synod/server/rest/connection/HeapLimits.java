@@ -8,7 +8,8 @@ import java.lang.management.ManagementFactory;
  * share of the heap and not a fixed number.
  *
  * @param connections open connections, most of them idle
- * @param requests requests in service, except those that wait
+ * @param requests requests in service, except those that wait. As many connections may have {@link LargeBuffers},
+ *     which take up to a sixteenth of the remaining heap
  * @param sending requests whose large bodies are on their way
  * @param incomplete connections with the beginning of a header that is larger than a socket's buffer
  * @param waiting requests that last: long polls, waits for a lock, streams

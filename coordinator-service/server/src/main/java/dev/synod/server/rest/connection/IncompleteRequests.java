@@ -40,6 +40,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
 
     private volatile int most = Integer.MAX_VALUE;
     private volatile Semaphore buffers = new Semaphore(Integer.MAX_VALUE);
+    private volatile LargeBuffers largeBuffers = new LargeBuffers(0);
     private volatile Optional<Admission> admission = Optional.empty();
     private volatile Supplier<Optional<DirectRequests>> direct = Optional::empty;
     private volatile Optional<RequestLoop> loop = Optional.empty();
@@ -81,6 +82,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         var limits = rules.limits();
         admission = Optional.of(rules);
         direct = answering;
+        largeBuffers = rules.largeBuffers();
         this.most = limits.incomplete();
         this.buffers = new Semaphore(limits.requests() + limits.waiting() + 3 * limits.sending(), true);
     }
@@ -305,7 +307,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
      * Reads what has arrived, unless the buffer already has a whole request. If there is none yet, waits for more.
      * Empty if the client has closed the connection instead.
      */
-    private static Optional<RequestFrame> read(NioSocketWrapper socket) {
+    private Optional<RequestFrame> read(NioSocketWrapper socket) {
         var buffers = socket.getSocketBufferHandler();
         long ends = buffers.isReadBufferEmpty()
                 ? System.currentTimeMillis() + HEADER_TIME.toMillis()
@@ -318,7 +320,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             }
         }
         try {
-            boolean isClosed = !ClientSockets.read(socket);
+            boolean isClosed = !ClientSockets.readRequest(socket, largeBuffers);
             var frame = RequestFrame.of(buffers.getReadBuffer());
             if (frame.isReady()) {
                 return Optional.of(frame);
@@ -400,6 +402,7 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
         forget(socket);
         coming.remove(socket);
         refusedBodies.remove(socket);
+        largeBuffers.remove(socket);
     }
 
     @Override

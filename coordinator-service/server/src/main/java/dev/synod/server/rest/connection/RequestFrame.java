@@ -67,7 +67,7 @@ final class RequestFrame {
 
     /** Whether to serve the request now. */
     boolean isReady() {
-        // With TLS, the rest of the buffer is for the next record.
+        // Also if the buffer is larger: with TLS, its rest is for the next record.
         boolean isFull = buffer.position() >= Math.min(buffer.limit(), WatchedProtocol.SOCKET_BUFFER);
         if (isFull || (buffer.position() > 0 && buffer.get(0) == TLS_HANDSHAKE)) {
             return true;
@@ -100,7 +100,7 @@ final class RequestFrame {
             return 0;
         }
         boolean isLarge = length > WatchedProtocol.SOCKET_BUFFER && length <= BodyLimit.BYTES;
-        return isLarge && request(0).isPresent() ? length - (buffer.position() - at) : 0;
+        return isLarge && request(0).isPresent() ? Math.max(0, length - (buffer.position() - at)) : 0;
     }
 
     private Optional<DirectRequest> request(int body) {

@@ -257,7 +257,7 @@ final class RequestLoop {
         }
 
         private void read() throws IOException {
-            if (!ClientSockets.read(socket)) {
+            if (!ClientSockets.readRequest(socket, admission.largeBuffers())) {
                 leave();
                 return;
             }

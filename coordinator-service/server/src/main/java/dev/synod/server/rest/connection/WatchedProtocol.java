@@ -49,6 +49,7 @@ public final class WatchedProtocol extends Http11NioProtocol {
         getEndpoint().setHandler(incomplete);
         getEndpoint().getSocketProperties().setAppReadBufSize(SOCKET_BUFFER);
         getEndpoint().getSocketProperties().setAppWriteBufSize(SOCKET_BUFFER);
+        getEndpoint().getSocketProperties().setBufferPool(0); // else new connections would inherit LargeBuffers
     }
 
     /** Makes a web server use this protocol, with these limits. */
