@@ -6,8 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the causal context of the current thread: the events that it knows of. Each request to Synod sends the context,
- * and each answer extends it. Code that hands work to another thread or process has to pass the context on.
+ * Holds the causal context of the current thread: the events that it knows of. A request to Synod sends the context
+ * unless its session knows it, and each answer extends it. Code that hands work to another thread or process has to
+ * pass the context on.
  */
 public final class CausalContextHolder {
 

@@ -32,6 +32,9 @@ import org.springframework.core.annotation.AliasFor;
  * {@code Connection.setAutoCommit(false)}, are not seen. Nor are those of Kafka, JMS or RabbitMQ alone: the lock is
  * released before they commit.
  *
+ * <p>Take one lock either always inside a caller's transaction, or never. Otherwise the callers that wait for it can
+ * have all connections of the pool, while its holder waits for one. That too lasts until {@link #waitAtMost}.
+ *
  * <p>If a listener calls the method after a commit, give the method {@code Propagation.REQUIRES_NEW}. Otherwise it
  * joins the finished transaction, and its writes may commit after the lock is released, or never.
  *

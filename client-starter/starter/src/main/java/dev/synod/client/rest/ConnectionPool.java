@@ -43,6 +43,10 @@ final class ConnectionPool {
         return new Pooled(address, new HttpConnection(address, context, settings.connectTimeout()), context, 0);
     }
 
+    synchronized boolean hasIdle(URI address) {
+        return !idleAt(address).isEmpty();
+    }
+
     private synchronized @Nullable Pooled newest(URI address) {
         return idleAt(address).pollFirst();
     }

@@ -41,6 +41,7 @@ final class Endpoint {
     private final Supplier<Optional<BearerToken>> token;
     private final TraceHeader trace;
     private final CircuitBreaker breaker;
+    private final HandshakeLimit handshakes = new HandshakeLimit();
 
     /** The connections of the requests that wait for an answer, except keep-alives. */
     private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
@@ -64,11 +65,23 @@ final class Endpoint {
      * @throws SynodException.UnknownOutcome if it may have been sent and no answer came
      */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
+        if (!"https".equalsIgnoreCase(address.getScheme()) || request.isKeepAlive() || connections.hasIdle(address)) {
+            return send(request, context, () -> {});
+        }
+        var turn = handshakes.await(request.timeout());
+        try {
+            return send(request, context, turn::end);
+        } finally {
+            turn.end(); // after the breaker has seen a failure, so that the others do not each time out too
+        }
+    }
+
+    private HttpAnswer send(ApiRequest request, Optional<String> context, Runnable connected) {
         if (!request.isKeepAlive()) { // a keep-alive is not retried, and the session depends on it
             passBreaker();
         }
         try {
-            var answer = answered(request, context);
+            var answer = answered(request, context, connected);
             isStalled = false;
             breaker.onSuccess(0, TimeUnit.NANOSECONDS);
             return answer;
@@ -123,9 +136,9 @@ final class Endpoint {
     }
 
     /** The breaker logs the exceptions, so they must not contain secrets. */
-    private HttpAnswer answered(ApiRequest request, Optional<String> context) {
+    private HttpAnswer answered(ApiRequest request, Optional<String> context, Runnable connected) {
         try {
-            return exchange(request, context);
+            return exchange(request, context, connected);
         } catch (NotConnectedException failed) {
             noteTimeout(failed.reason(), request);
             throw new SynodException.Unavailable(
@@ -161,7 +174,7 @@ final class Endpoint {
         return new Request(request.method().name(), base + request.target(), headers, request.body().orElse(""));
     }
 
-    private HttpAnswer exchange(ApiRequest request, Optional<String> context) throws IOException {
+    private HttpAnswer exchange(ApiRequest request, Optional<String> context, Runnable connected) throws IOException {
         var message = request(request, context);
         var pooled = connections.take(address);
         if (!request.isKeepAlive()) {
@@ -169,7 +182,7 @@ final class Endpoint {
         }
         boolean isWhole = false;
         try {
-            var answer = pooled.connection().send(message, request.timeout().plus(request.waitAtMost()));
+            var answer = pooled.connection().send(message, request.timeout().plus(request.waitAtMost()), connected);
             isWhole = true;
             return new HttpAnswer(
                     answer.status(),

@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All coordinators of the settings. A request goes to the preferred one, then to each of the others, and then again,
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Endpoints {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RestSynodClient.class);
+    private static final long NANOS_BETWEEN_WARNINGS = Duration.ofMinutes(1).toNanos();
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -42,6 +47,7 @@ final class Endpoints {
     /** One for each kind of request, so that a burst of one kind delays no other. */
     private final Map<Kind, RequestWindow> windows = new ConcurrentHashMap<>();
 
+    private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
     private volatile int preferred;
 
     private record Kind(String path, boolean mayWait) {}
@@ -100,6 +106,18 @@ final class Endpoints {
             endpoint.send(request, Optional.empty());
         } catch (SynodException silent) {
             endpoint.endWaitsIfStalled();
+        }
+    }
+
+    /** A retry hides the refusal from its caller, who then only sees a slow call or a lock that was not free. */
+    private void warnOfOverload(SynodException.Refused refusal) {
+        long now = System.nanoTime();
+        long due = nextWarning.get();
+        if (now - due >= 0 && nextWarning.compareAndSet(due, now + NANOS_BETWEEN_WARNINGS)) {
+            LOG.warn(
+                    "Synod refuses requests, so calls may be slow or fail. If this lasts, give its nodes more heap, or"
+                            + " add sidecars. {}",
+                    refusal.getMessage());
         }
     }
 
@@ -204,6 +222,9 @@ final class Endpoints {
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */
         private SynodException unsettled(SynodException.Refused answer) {
             var type = answer.type();
+            if (type == ProblemType.OVERLOADED) {
+                warnOfOverload(answer);
+            }
             var refused = open.map(earlier -> new SynodException.Refused(answer, earlier)).orElse(answer);
             if (type == ProblemType.TOO_MANY_REQUESTS) {
                 return refused;

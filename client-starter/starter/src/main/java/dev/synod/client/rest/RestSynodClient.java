@@ -67,15 +67,18 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Session open(OpenSessionRequest request, String idempotencyKey) {
         boolean isShort = settings.patience().compareTo(OPENING) < 0;
-        var answer = endpoints.settle(new ApiRequest(
+        Function<Duration, ApiRequest> within = timeout -> new ApiRequest(
                 HttpMethod.POST,
                 "/v1/sessions",
                 List.of(),
                 Optional.of(json.text(request)),
                 Optional.of(idempotencyKey),
                 Duration.ZERO,
-                settings.answerTimeout(),
-                isShort ? settings.patience() : OPENING));
+                timeout,
+                isShort ? settings.patience() : OPENING);
+        // Without a session, no keep-alive finds out that the preferred coordinator has stalled.
+        var first = settings.endpoints().size() > 1 ? settings.keepAliveTimeout() : settings.answerTimeout();
+        var answer = endpoints.settle(within.apply(first), left -> within.apply(settings.answerTimeout()));
         return json.read(answer, Session.class);
     }
 

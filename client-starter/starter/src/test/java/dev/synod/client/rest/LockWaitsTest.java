@@ -10,6 +10,7 @@ import dev.synod.api.DurationText;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.MultiHoldRequest;
+import dev.synod.api.OpenSessionRequest;
 import dev.synod.client.SynodException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,6 +117,13 @@ class LockWaitsTest {
 
     private static RestSynodClient client(Coordinator... coordinators) {
         return new RestSynodClient(RestSettings.of(Stream.of(coordinators).map(Coordinator::address).toList()));
+    }
+
+    private static RestSettings withLongTimeouts(Duration ofKeepAlives, Coordinator... coordinators) {
+        var usual = RestSettings.of(Stream.of(coordinators).map(Coordinator::address).toList());
+        return new RestSettings(
+                usual.endpoints(), usual.connectTimeout(), Duration.ofHours(1), ofKeepAlives,
+                usual.patience(), usual.access(), usual.trace());
     }
 
     private static Hold acquire(RestSynodClient client) {
@@ -234,10 +242,7 @@ class LockWaitsTest {
     @Test
     void aReleaseFollowsTheKeepAlivesAwayFromAFrozenCoordinator() throws Exception {
         var first = new Coordinator();
-        var usual = RestSettings.of(List.of(first.address(), new Coordinator().address()));
-        var client = new RestSynodClient(new RestSettings(
-                usual.endpoints(), usual.connectTimeout(), Duration.ofHours(1), usual.keepAliveTimeout(),
-                usual.patience(), usual.access(), usual.trace()));
+        var client = new RestSynodClient(withLongTimeouts(Duration.ofSeconds(2), first, new Coordinator()));
         first.isFrozen = true;
         var release = threads.submit(() -> client.release("ledger", "h"));
         first.ignored.take();
@@ -299,5 +304,24 @@ class LockWaitsTest {
         answer(waiting, HELD);
 
         assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
+    @Test
+    void aSessionOpensAtAnotherCoordinatorWithinItsTtl() throws IOException {
+        var first = new Coordinator();
+        var settings = withLongTimeouts(Duration.ofHours(1), first, new Coordinator()).forTtl(Duration.ofMillis(1_500));
+        first.isFrozen = true;
+
+        var request = new OpenSessionRequest(Optional.of("p"), Optional.empty(), Optional.empty());
+
+        assertThat(new RestSynodClient(settings).open(request, "k").id()).isEqualTo("p@7");
+        assertThat(settings.keepAliveTimeout()).hasMillis(500);
+    }
+
+    @Test
+    void theOnlyCoordinatorHasAllTheTimeForAKeepAlive() {
+        var settings = RestSettings.of(List.of(URI.create("http://localhost:7171")));
+
+        assertThat(settings.forTtl(Duration.ofSeconds(1))).isEqualTo(settings);
     }
 }

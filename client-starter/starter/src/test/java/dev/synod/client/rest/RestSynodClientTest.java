@@ -28,8 +28,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Is a request sent again where that can settle it, with the same key, and never where Synod has said no? */
 class RestSynodClientTest {
@@ -148,6 +151,17 @@ class RestSynodClientTest {
         client.isCurrent("ledger", 7);
 
         assertThat(traces).containsExactly(trace);
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void warnsOnceOfRefusalsThatARetryHides(CapturedOutput output) {
+        var full = new Reply(503, problem(ProblemType.OVERLOADED).body().replace("\"d\"", "\"no place to wait\""));
+        script.addAll(List.of(full, full, new Reply(201, SESSION)));
+
+        open(Duration.ofSeconds(10));
+
+        assertThat(output).contains("Synod refuses requests").containsOnlyOnce("no place to wait");
     }
 
     private String open(Duration patience) {

@@ -138,11 +138,17 @@ public final class HttpConnection implements Closeable {
      * @throws IOException if its outcome is unknown
      */
     public Answer send(Request request, Duration within) throws IOException {
+        return send(request, within, () -> {});
+    }
+
+    /** As {@link #send(Request, Duration)}, and runs {@code connected} as soon as the connection is open. */
+    public Answer send(Request request, Duration within, Runnable connected) throws IOException {
         long deadline = System.nanoTime() + within.toNanos();
         byte[] message = message(request);
         boolean isWhole = false;
         try {
             connect(deadline);
+            connected.run();
             var answer = watchdog.run(deadline, () -> {
                 socket.getOutputStream().write(message);
                 return answer();

@@ -279,4 +279,16 @@ class HttpConnectionTest {
         assertThatThrownBy(() -> get("HTTP/1.1 204 \r\n\r\n")).isInstanceOf(IOException.class);
         assertThat(accepted).isEmpty();
     }
+
+    /** The line ends before, at and after the end of the buffer. */
+    @Test
+    void readsAHeaderThatIsLongerThanItsBuffer() throws IOException {
+        for (int length = 8_165; length < 8_175; length++) {
+            var value = "x".repeat(length);
+            var answer = get("HTTP/1.1 200 \r\nLong: " + value + "\r\nContent-Length: 2\r\n\r\n{}");
+
+            assertThat(answer.header("long")).contains(value);
+            assertAnswer(answer, 200, "{}");
+        }
+    }
 }
