@@ -438,4 +438,17 @@ class SessionLocksTest {
         assertThat(held.isValid()).isFalse();
         assertThat(client.asked).doesNotContain("close s1", "release a");
     }
+
+    @Test
+    void aKeepAliveThatIsAnsweredTooLateReleasesNoLockWithADelay() {
+        acquireWithDelay();
+        client.keepAlives.add(() -> {
+            timers.advance(Duration.ofSeconds(7));
+            return client.keepAlive("s1");
+        });
+
+        timers.advance(Duration.ofSeconds(11));
+
+        assertThat(client.asked).contains("open s2").doesNotContain("release a", "close s1");
+    }
 }

@@ -37,6 +37,6 @@ final class HandshakeLimit {
             Thread.currentThread().interrupt();
             throw new SynodException.Unavailable("interrupted while waiting", interrupted);
         }
-        throw new SynodException.Unavailable("this process opens too many TLS connections; send fewer requests at once");
+        throw new SynodException.Unavailable("this process opens too many TLS connections; send fewer requests");
     }
 }
