@@ -42,7 +42,7 @@ final class ClockParser {
                     + ProcessNameRule.quoted(component));
         }
         String process = ProcessNameRule.checked(component.substring(0, equals));
-        components.addChecked(process, number(process, component.substring(equals + 1)));
+        components.addValid(process, number(process, component.substring(equals + 1)));
     }
 
     /** Accepts no sign and no leading zero, so that equal clocks have equal texts. */

@@ -12,13 +12,17 @@ public final class VectorClockBuilder {
     private int size;
     private boolean isAscending = true;
 
-    /** @throws IllegalArgumentException if the name is not valid or that of the last one, or the count is below 1 */
+    /**
+     * Adds a component.
+     *
+     * @throws IllegalArgumentException if the name is not valid or repeats the previous one, or the count is below 1
+     */
     public void add(String process, long count) {
-        addChecked(ProcessNameRule.checked(process), count);
+        addValid(ProcessNameRule.checked(process), count);
     }
 
     /** As {@link #add}, for a name that is known to be valid. */
-    void addChecked(String process, long count) {
+    void addValid(String process, long count) {
         if (count < 1) {
             throw new IllegalArgumentException(
                     "the component of " + process + " must be 1 or more, not " + count + "; leave it out if it is 0");
@@ -36,7 +40,11 @@ public final class VectorClockBuilder {
         counts[size++] = count;
     }
 
-    /** @throws IllegalArgumentException if a process was added twice */
+    /**
+     * Returns the clock with all components so far.
+     *
+     * @throws IllegalArgumentException if a process was added twice
+     */
     public VectorClock clock() {
         if (!isAscending) {
             sort();

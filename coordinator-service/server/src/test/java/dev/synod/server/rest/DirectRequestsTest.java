@@ -99,6 +99,7 @@ class DirectRequestsTest {
                 List.of("GET", events + "?format=cloudevents", ""),
                 List.of("GET", events + "?format=shiviz", ""),
                 List.of("GET", "/v1/events/nobody%401:1", ""),
+                List.of("GET", "/v1/events/", ""),
                 List.of("GET", "/v1/locks/a%3Ab", ""),
                 List.of("GET", "/v1/locks/a%253Ab", ""),
                 List.of("PUT", "/v1/locks/" + lock + "/holds/a", held),

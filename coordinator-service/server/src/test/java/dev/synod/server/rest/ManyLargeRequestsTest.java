@@ -73,6 +73,19 @@ class ManyLargeRequestsTest {
         }
     }
 
+    /** The second one comes when the loop has borrowed the connection. */
+    @Test
+    void refusesThemAlsoIfTheyHaveArrivedWhole() throws IOException {
+        String whole = publish(event().replace("x".repeat(60_000), "x".repeat(10_000)));
+        try (var client = PlainConnection.to(http.port());
+                var _ = TakenPlaces.ofLargeRequests(server)) {
+            for (int time = 0; time < 2; time++) {
+                assertThat(client.ask(whole)).contains(" 503 ", "overloaded");
+                assertThat(client.ask(CHECK)).contains(" 412 ");
+            }
+        }
+    }
+
     @Test
     void servesASmallBodyBehindALongHeader() throws IOException {
         try (var client = PlainConnection.to(http.port());

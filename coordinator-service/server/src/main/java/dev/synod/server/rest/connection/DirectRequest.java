@@ -29,6 +29,12 @@ final class DirectRequest extends HttpServletRequestWrapper {
     /** Other characters of a target have a meaning that only Tomcat decides. */
     private static final String PLAIN = "-._~!$'()*,:@/";
 
+    /** Well below Tomcat's limit, which also counts the method and the version. */
+    private static final int LONGEST_HEADER = 8 << 10;
+
+    /** A larger body can have hundreds of events. */
+    private static final int LARGEST_ORDINARY_BODY = 4 << 10;
+
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
 
     /** Nearly all requests name the same host, so it is checked only once. */
@@ -93,6 +99,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
                 && isEach(decodedPath(), DirectRequest::isPlain)
                 && !path.contains("//")
                 && !path.contains("/.")
+                && !path.endsWith("/")
                 && (query == null || isQuery(decoded(query)));
     }
 
@@ -149,9 +156,14 @@ final class DirectRequest extends HttpServletRequestWrapper {
     }
 
     /** A socket's buffer may also have room for requests to which Tomcat must apply its limits. */
-    boolean isSmall() {
+    boolean isWithinLimits() {
         int target = path.length() + (query == null ? 0 : query.length());
-        return target + header.length() <= LargeBuffers.BYTES / 2 && body.length <= LargeBuffers.BYTES;
+        return target + header.length() <= LONGEST_HEADER && body.length <= LargeBuffers.BYTES;
+    }
+
+    /** Whether it needs one of the few places for large requests. */
+    boolean isLarge() {
+        return body.length > LARGEST_ORDINARY_BODY;
     }
 
     RequestPriority priority() {

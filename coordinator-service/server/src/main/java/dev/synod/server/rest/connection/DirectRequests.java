@@ -153,7 +153,7 @@ public final class DirectRequests {
         var accept = request.getHeader("Accept");
         var type = request.getHeader("Content-Type");
         boolean hasBody = request.body().length > 0;
-        return request.isSmall()
+        return request.isWithinLimits()
                 && (accept == null || ACCEPTING_JSON.contains(accept))
                 && endpoint.body().map(needed -> needed == hasBody).orElse(true)
                 && (!hasBody || (type != null && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT))));
@@ -167,9 +167,10 @@ public final class DirectRequests {
     Optional<Exchange> begin(Call call, SocketWrapperBase<?> socket, Admission admission, Optional<Thread> thread) {
         var connection = new ServedConnection(() -> socket);
         connection.servedBy(thread);
-        return admission.enter(connection, call.request().priority())
-                ? Optional.of(new Exchange(call, socket, connection, admission))
-                : Optional.empty();
+        boolean hasPlace = call.request().isLarge()
+                ? admission.enterLarge(connection, 0)
+                : admission.enter(connection, call.request().priority());
+        return hasPlace ? Optional.of(new Exchange(call, socket, connection, admission)) : Optional.empty();
     }
 
     /** What an endpoint has thrown. */
@@ -318,7 +319,9 @@ public final class DirectRequests {
 
         private void count() {
             meters.answered(call.request().getMethod(), call.endpoint().pattern(), response.getStatus(), connection);
-            admission.served(connection, call.request().priority());
+            if (!call.request().isLarge()) {
+                admission.served(connection, call.request().priority());
+            }
         }
 
         private void release() {

@@ -183,6 +183,9 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
             int missing = arrived.map(RequestFrame::missingBytes).orElse(0);
             return missing == 0 ? Optional.of(Kind.UNKNOWN) : admitLarge(socket, missing);
         }
+        if (request.get().isLarge()) {
+            return admitLarge(socket, 0);
+        }
         request.get().checkPriority(admission.orElseThrow(), coming.whole());
         if (lacksPlace(request.get(), coming.whole())) {
             queueOrRefuse(socket, request.get(), hasReturned);

@@ -268,6 +268,8 @@ final class RequestLoop {
             var request = frame.request().filter(whole -> lender.describeTls().test(whole, socket));
             if (request.isEmpty()) {
                 leave();
+            } else if (request.get().isLarge() && admission.refusesLarge(0)) {
+                refuse(); // before its body is parsed
             } else if (!mustWait(request.get())) {
                 begin(request.get());
             } else if (!joinQueue(request.get())) {

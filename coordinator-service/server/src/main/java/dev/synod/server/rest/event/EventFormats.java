@@ -25,7 +25,7 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes events in the format that the client accepts. Spring MVC has already checked that it is one of these. */
+/** Writes events in the format that the client accepts. Only requests that accept one of these come here. */
 @Component
 class EventFormats {
 

@@ -26,8 +26,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes what endpoints return. The endpoint's {@link ApiOperation} has the status of a success. Spring MVC has already
- * checked the {@code Accept} header against the mapping's {@code produces}.
+ * Writes what endpoints return. The endpoint's {@link ApiOperation} has the status of a success. The {@code Accept}
+ * header is known to fit the mapping's {@code produces}.
  */
 public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
