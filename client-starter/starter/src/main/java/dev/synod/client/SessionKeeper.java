@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -205,7 +206,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                     Optional.of(metadata));
             // A new key for each attempt: the session of an earlier attempt may be nearly over.
             var session = client.open(request, UUID.randomUUID().toString()).id();
-            begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : confirmed(session));
+            // If that took long, the session could already be over when counted from the first request.
+            begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session));
         } catch (RuntimeException e) {
             lastFailure = describe(e);
             LOG.debug("no session yet: {}", lastFailure);
@@ -228,8 +230,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         }
     }
 
-    /** Renews a session whose opening took long: counted from the first request, it could already be over. */
-    private long confirmed(String session) {
+    /** Sends a keep-alive, and returns when it was sent. */
+    private long renew(String session) {
         long sent = timers.nanos();
         client.keepAlive(session);
         return sent;
@@ -273,6 +275,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         }
         long sent = timers.nanos();
         var had = kept.leases();
+        var isOver = new AtomicBoolean();
+        renewWhileUnanswered(kept, isOver);
         try {
             var session = client.keepAlive(kept.session());
             confirm(kept, sent);
@@ -294,6 +298,26 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 LOG.debug("a keep-alive failed: {}", lastFailure);
                 keepAliveAfter(kept, timers.nanos() + settings.ttl().toNanos() / 12);
             }
+        } finally {
+            isOver.set(true);
+        }
+    }
+
+    /** A short TTL can end before a keep-alive times out. That one goes on, since its node may only be slow. */
+    private void renewWhileUnanswered(ActiveSession kept, AtomicBoolean isOver) {
+        timers.after(settings.ttl().dividedBy(3), () -> {
+            if (!isOver.get() && kept.isAlive()) {
+                renewWhileUnanswered(kept, isOver);
+                executor.execute(() -> renewQuietly(kept));
+            }
+        });
+    }
+
+    private void renewQuietly(ActiveSession kept) {
+        try {
+            confirm(kept, renew(kept.session()));
+        } catch (RuntimeException e) {
+            LOG.debug("a further keep-alive failed: {}", describe(e));
         }
     }
 

@@ -67,6 +67,13 @@ final class HandTimers implements Timers, Executor {
         jump(Duration.ofNanos(Math.max(0, end - elapsed())));
     }
 
+    /** As {@link #advance}, for a task of the executor that blocks. The other tasks go on meanwhile. */
+    void blockFor(Duration time) {
+        isRunning = false;
+        advance(time);
+        isRunning = true;
+    }
+
     /** Advances the time while a thread waits. */
     @Override
     public <T> T await(CompletableFuture<T> ready) {

@@ -443,12 +443,26 @@ class SessionLocksTest {
     void aKeepAliveThatIsAnsweredTooLateReleasesNoLockWithADelay() {
         acquireWithDelay();
         client.keepAlives.add(() -> {
-            timers.advance(Duration.ofSeconds(7));
+            timers.jump(Duration.ofSeconds(7));
+            timers.blockFor(Duration.ofSeconds(1));
             return client.keepAlive("s1");
         });
 
         timers.advance(Duration.ofSeconds(11));
 
         assertThat(client.asked).contains("open s2").doesNotContain("release a", "close s1");
+    }
+
+    @Test
+    void aLockOutlastsAKeepAliveThatHangsForLongerThanTheTtl() {
+        var held = acquireWithDelay();
+        client.keepAlives.add(() -> {
+            timers.blockFor(Duration.ofSeconds(25));
+            throw new SynodException.UnknownOutcome("no answer in time");
+        });
+
+        timers.advance(Duration.ofSeconds(40));
+
+        assertThat(keeper.tenures()).extracting(SynodSession.Tenure::lease).containsExactly(held);
     }
 }

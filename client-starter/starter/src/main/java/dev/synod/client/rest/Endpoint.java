@@ -46,6 +46,8 @@ final class Endpoint {
     /** The connections of the requests that wait for an answer, except keep-alives. */
     private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
 
+    private final Set<HttpConnection> keepingAlive = ConcurrentHashMap.newKeySet();
+
     /** Whether a request without a wait has timed out since the last answer. */
     private volatile boolean isStalled;
 
@@ -98,6 +100,10 @@ final class Endpoint {
             throw new SynodException.Unavailable(address + " did not answer the last requests");
         }
         breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
+    }
+
+    boolean hasUnansweredKeepAlive() {
+        return !keepingAlive.isEmpty();
     }
 
     boolean hasWaits() {
@@ -177,9 +183,8 @@ final class Endpoint {
     private HttpAnswer exchange(ApiRequest request, Optional<String> context, Runnable connected) throws IOException {
         var message = request(request, context);
         var pooled = connections.take(address);
-        if (!request.isKeepAlive()) {
-            waiting.add(pooled.connection());
-        }
+        var unanswered = request.isKeepAlive() ? keepingAlive : waiting;
+        unanswered.add(pooled.connection());
         boolean isWhole = false;
         try {
             var answer = pooled.connection().send(message, request.timeout().plus(request.waitAtMost()), connected);
@@ -191,7 +196,7 @@ final class Endpoint {
                     answer.header("synod-context"),
                     answer.header("retry-after"));
         } finally {
-            boolean isOpen = request.isKeepAlive() || waiting.remove(pooled.connection());
+            boolean isOpen = unanswered.remove(pooled.connection());
             if (isWhole && isOpen) {
                 connections.giveBack(pooled);
             } else {

@@ -177,7 +177,8 @@ final class Endpoints {
         /** Sends the request to each coordinator once. If none settles it, throws the last failure. */
         private HttpAnswer once() {
             var pause = Duration.ZERO;
-            int first = preferred;
+            int usual = preferred;
+            int first = request.isKeepAlive() && endpoints.get(usual).hasUnansweredKeepAlive() ? usual + 1 : usual;
             for (int i = 0; i < endpoints.size(); i++) {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);

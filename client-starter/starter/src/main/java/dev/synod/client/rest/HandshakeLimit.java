@@ -22,8 +22,10 @@ final class HandshakeLimit {
 
         /** May be called again. */
         void end() {
-            free.release(hasEnded ? 0 : 1);
-            hasEnded = true;
+            if (!hasEnded) {
+                hasEnded = true;
+                free.release();
+            }
         }
     }
 

@@ -45,14 +45,6 @@ public record RestSettings(
                 TraceHeader.NONE);
     }
 
-    /** For a session with this TTL: a keep-alive waits at most a third of it if there is another coordinator to ask. */
-    public RestSettings forTtl(Duration ttl) {
-        var third = ttl.dividedBy(3);
-        return endpoints.size() > 1 && third.compareTo(keepAliveTimeout) < 0
-                ? new RestSettings(endpoints, connectTimeout, answerTimeout, third, patience, access, trace)
-                : this;
-    }
-
     public RestSettings withPatience(Duration patience) {
         return new RestSettings(endpoints, connectTimeout, answerTimeout, keepAliveTimeout, patience, access, trace);
     }

@@ -75,7 +75,6 @@ class SynodClientConfiguration {
         var trace = SingletonSupplier.of(
                 () -> beans.getBeanProvider(TraceHeader.class).getIfAvailable(() -> TraceHeader.NONE));
         return new RestSynodClient(RestSettings.of(details.endpoints())
-                .forTtl(settings.ttl())
                 .withAccess(access)
                 .withTrace(() -> trace.obtain().current()));
     }

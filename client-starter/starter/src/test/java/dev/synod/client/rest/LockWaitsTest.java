@@ -307,21 +307,27 @@ class LockWaitsTest {
     }
 
     @Test
-    void aSessionOpensAtAnotherCoordinatorWithinItsTtl() throws IOException {
+    void aSessionSoonOpensAtAnotherCoordinator() throws IOException {
         var first = new Coordinator();
-        var settings = withLongTimeouts(Duration.ofHours(1), first, new Coordinator()).forTtl(Duration.ofMillis(1_500));
+        var settings = withLongTimeouts(Duration.ofMillis(200), first, new Coordinator());
         first.isFrozen = true;
 
         var request = new OpenSessionRequest(Optional.of("p"), Optional.empty(), Optional.empty());
 
         assertThat(new RestSynodClient(settings).open(request, "k").id()).isEqualTo("p@7");
-        assertThat(settings.keepAliveTimeout()).hasMillis(500);
     }
 
     @Test
-    void theOnlyCoordinatorHasAllTheTimeForAKeepAlive() {
-        var settings = RestSettings.of(List.of(URI.create("http://localhost:7171")));
+    void aFurtherKeepAliveGoesElsewhereAndTheFirstMayStillBeAnswered() throws Exception {
+        var first = new Coordinator();
+        var client = new RestSynodClient(withLongTimeouts(Duration.ofHours(1), first, new Coordinator()));
+        first.isFrozen = true;
+        var slow = threads.submit(() -> client.keepAlive("p@7"));
+        var unanswered = first.ignored.take();
 
-        assertThat(settings.forTtl(Duration.ofSeconds(1))).isEqualTo(settings);
+        client.keepAlive("p@7");
+        answer(unanswered, SESSION);
+
+        assertThat(slow.get().id()).isEqualTo("p@7");
     }
 }
