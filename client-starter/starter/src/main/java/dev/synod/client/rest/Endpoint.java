@@ -46,6 +46,7 @@ final class Endpoint {
     /** The connections of the requests that wait for an answer, except keep-alives. */
     private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
 
+    /** The same of keep-alives, which nobody ends early. */
     private final Set<HttpConnection> keepingAlive = ConcurrentHashMap.newKeySet();
 
     /** Whether a request without a wait has timed out since the last answer. */

@@ -178,6 +178,7 @@ final class Endpoints {
         private HttpAnswer once() {
             var pause = Duration.ZERO;
             int usual = preferred;
+            // A further keep-alive is sent because the first one takes long.
             int first = request.isKeepAlive() && endpoints.get(usual).hasUnansweredKeepAlive() ? usual + 1 : usual;
             for (int i = 0; i < endpoints.size(); i++) {
                 int next = (first + i) % endpoints.size();

@@ -1,5 +1,6 @@
 package dev.synod.client.rest;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -7,18 +8,24 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.jks.JksSslStoreBundle;
+import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 import org.springframework.http.HttpMethod;
 
-@Timeout(30)
+@Timeout(60)
 class HandshakeLimitTest {
 
     private static final Duration LONG = Duration.ofHours(1);
@@ -38,7 +45,7 @@ class HandshakeLimitTest {
     void onlyAKeepAliveConnectsWhileTooManyHandshakesRun() throws IOException {
         try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             silent.setSoTimeout(20_000);
-            var endpoint = endpoint(URI.create("https://127.0.0.1:" + silent.getLocalPort()));
+            var endpoint = endpoint(silent, Optional.empty());
             for (int i = 0; i < HandshakeLimit.AT_ONCE; i++) {
                 var unused = threads.submit(() -> send(endpoint, "/v1/locks/{lock}", LONG));
                 accepted.add(silent.accept());
@@ -64,9 +71,34 @@ class HandshakeLimitTest {
         assertThatThrownBy(() -> limit.await(Duration.ZERO)).hasMessageContaining("too many TLS connections");
     }
 
-    private static Endpoint endpoint(URI address) {
-        var usual = RestSettings.of(List.of(address));
-        var settings = new RestSettings(usual.endpoints(), LONG, LONG, LONG, LONG, usual.access(), usual.trace());
+    @Test
+    void aRequestThatWaitsForItsAnswerKeepsNobodyFromConnecting(@TempDir Path folder) throws Exception {
+        var tls = selfSigned(folder.resolve("keys.p12"));
+        try (var slow = tls.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            slow.setSoTimeout(20_000);
+            var endpoint = endpoint(slow, Optional.of(tls));
+            for (int i = 0; i <= HandshakeLimit.AT_ONCE; i++) {
+                var unused = threads.submit(() -> send(endpoint, "/v1/locks/{lock}", LONG));
+                accepted.add(slow.accept());
+
+                assertThat(accepted.get(i).getInputStream().readNBytes(4)).asString().isEqualTo("POST");
+            }
+        }
+    }
+
+    private static SSLContext selfSigned(Path file) throws IOException, InterruptedException {
+        var keytool = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-keyalg", "EC",
+                "-dname", "CN=node", "-ext", "SAN=ip:127.0.0.1", "-storepass", "secret", "-keystore", file.toString());
+        assertThat(keytool.start().waitFor()).isZero();
+        var store = JksSslStoreDetails.forLocation(file.toUri().toString()).withPassword("secret");
+        return SslBundle.of(new JksSslStoreBundle(store, store)).createSslContext();
+    }
+
+    private static Endpoint endpoint(ServerSocket server, Optional<SSLContext> tls) {
+        var address = URI.create("https://127.0.0.1:" + server.getLocalPort());
+        var access = new ClientCredentials(Optional::empty, () -> tls);
+        var settings = new RestSettings(List.of(address), LONG, LONG, LONG, LONG, access, TraceHeader.NONE);
         return new Endpoint(address, new ConnectionPool(settings), settings);
     }
 

@@ -92,8 +92,8 @@ class DirectRequestsTest {
         String held = "{\"session\":\"" + http.session() + "\"}";
         String other = "{\"session\":\"" + http.session() + "\"}";
         String events = "/v1/topics/" + lock + "/events";
-        String event = "{\"session\":\"%s\",\"type\":\"t\",\"key\":\"a:b\",\"data\":\"%s\"}";
-        http.post(events, event.formatted(http.session(), "é".repeat(30_000))).is(201);
+        String fields = "\"type\":\"t\",\"key\":\"a:b\",\"data\":\"" + "é".repeat(30_000) + "\"";
+        http.post(events, "{\"session\":\"" + http.session() + "\"," + fields + "}").is(201);
         var requests = List.of(
                 List.of("GET", events + "?key=a%3Ab", ""),
                 List.of("GET", events + "?format=cloudevents", ""),

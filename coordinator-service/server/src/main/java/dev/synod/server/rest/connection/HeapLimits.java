@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
  * @param connections open connections, most of them idle
  * @param requests requests in service, except those that wait. As many connections may have {@link LargeBuffers},
  *     which take up to a sixteenth of the remaining heap
- * @param sending requests whose large bodies are on their way
+ * @param sending requests with large bodies
  * @param incomplete connections with the beginning of a header that is larger than a socket's buffer
  * @param waiting requests that last: long polls, waits for a lock, streams
  * @param bodyBytes total size of all large bodies in service
