@@ -79,7 +79,6 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
-    @SuppressWarnings("MustBeClosedChecker") // the end of the span closes it
     public RequestSpan begin(HttpServletRequest request) {
         var path = request.getRequestURI();
         if (path == null || !path.startsWith(API)) {
@@ -91,16 +90,26 @@ public final class OpenTelemetryTracing implements Tracing {
                 .setSpanKind(SpanKind.SERVER)
                 .setAttribute("url.path", path)
                 .startSpan();
-        var scope = span.makeCurrent();
-        return (method, endpoint, status) -> {
-            scope.close();
+        return span.isRecording() ? new RecordedSpan(span) : RequestSpan.NONE;
+    }
+
+    private record RecordedSpan(Span span) implements RequestSpan {
+
+        @Override
+        @SuppressWarnings("MustBeClosedChecker") // the result closes it
+        public Scope makeCurrent() {
+            return span.makeCurrent()::close;
+        }
+
+        @Override
+        public void end(String method, Object endpoint, int status) {
             span.updateName(method + " " + endpoint)
                     .setAttribute("http.request.method", method)
                     .setAttribute("http.route", endpoint.toString())
                     .setAttribute("http.response.status_code", status)
                     .setStatus(status < SERVER_ERROR ? StatusCode.UNSET : StatusCode.ERROR)
                     .end();
-        };
+        }
     }
 
     @Override

@@ -13,7 +13,7 @@ public interface Tracing extends CommandTracer, AutoCloseable {
 
     Tracing OFF = new Tracing() {};
 
-    /** Begins the span of a request. Commands that this thread submits before its end belong to it. */
+    /** Begins the span of a request. */
     default RequestSpan begin(HttpServletRequest request) {
         return RequestSpan.NONE;
     }
@@ -31,11 +31,23 @@ public interface Tracing extends CommandTracer, AutoCloseable {
 
         RequestSpan NONE = (method, endpoint, status) -> {};
 
+        /** Commands that this thread submits belong to this span, until it closes the result. */
+        default Scope makeCurrent() {
+            return () -> {};
+        }
+
         /**
-         * Ends the span, in the thread that began it.
+         * Ends the span, in any thread.
          *
          * @param endpoint the pattern of its path
          */
         void end(String method, Object endpoint, int status);
+    }
+
+    /** The time in which a thread works for one request. An event loop works for many in turn. */
+    interface Scope extends AutoCloseable {
+
+        @Override
+        void close();
     }
 }

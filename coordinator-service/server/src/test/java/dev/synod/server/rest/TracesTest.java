@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.ops.OpenTelemetryTracing;
 import dev.synod.server.ops.Tracing;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
+import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,6 +33,12 @@ class TracesTest {
 
     @Autowired
     private InMemorySpanExporter spans;
+
+    @Autowired
+    private ScriptedCoordinator coordinator;
+
+    @Autowired
+    private StoppableLoop loop;
 
     /** Records only what callers record. */
     @TestConfiguration
@@ -97,5 +106,32 @@ class TracesTest {
         Eventually.await("five spans", () -> spans.getFinishedSpanItems().size() >= 5);
 
         assertThat(spans.getFinishedSpanItems()).hasSize(5);
+    }
+
+    @Test
+    void requestsThatShareTheEventLoopKeepTheirOwnSpans() throws IOException {
+        String hold = "/v1/locks/" + Http.unique("lock") + "/holds/a";
+        String request = "DELETE " + hold + " HTTP/1.1\r\nHost: localhost\r\ntraceparent: 00-%s-%s-%s\r\n\r\n";
+        int port = http.to(hold).build().uri().getPort();
+        try (var recorded = PlainConnection.to(port);
+                var other = PlainConnection.to(port)) {
+            for (var connection : List.of(recorded, other)) {
+                Eventually.await("the loop has the connection", () -> {
+                    connection.ask(request.formatted(TRACE, CALLER, "00"));
+                    return !coordinator.lastThread().isVirtual();
+                });
+            }
+
+            recorded.send(request.formatted(TRACE, CALLER, "01"));
+            other.send(request.formatted(TRACE, CALLER, "00"));
+            assertThat(List.of(recorded.answer(), other.answer())).allMatch(answer -> answer.contains(" 204 "));
+        }
+
+        Eventually.await("five spans", () -> spans.getFinishedSpanItems().size() == 5);
+        assertThat(span("Release").getParentSpanId())
+                .isEqualTo(span("DELETE /v1/locks/{lock}/holds/{hold}").getSpanId());
+        var left = new CompletableFuture<Span>();
+        loop.soon(() -> left.complete(Span.current()));
+        assertThat(left.join()).as("the loop's span between requests").isEqualTo(Span.getInvalid());
     }
 }

@@ -100,11 +100,9 @@ public final class DirectRequests {
         return isDeferred(call.request(), call.endpoint());
     }
 
-    /** The rules wait for a position before the endpoint is called. A span belongs to the thread that began it. */
-    private boolean isDeferred(DirectRequest request, Endpoint endpoint) {
-        return endpoint.isDeferred()
-                && request.getHeader(RequestContexts.SYNOD_AFTER) == null
-                && tracing.equals(Tracing.OFF);
+    /** The rules wait for a position before the endpoint is called. */
+    private static boolean isDeferred(DirectRequest request, Endpoint endpoint) {
+        return endpoint.isDeferred() && request.getHeader(RequestContexts.SYNOD_AFTER) == null;
     }
 
     private Optional<Call> read(DirectRequest request, Predicate<Endpoint> wanted) {
@@ -216,8 +214,8 @@ public final class DirectRequests {
             return returned instanceof Deferred<?> deferred ? deferred : new Deferred.Ready<>(returned);
         }
 
-        private static Deferred<?> attempt(Callable<Deferred<?>> work) {
-            try {
+        private Deferred<?> attempt(Callable<Deferred<?>> work) {
+            try (var _ = span.makeCurrent()) {
                 return work.call();
             } catch (InvocationTargetException thrown) {
                 return new Deferred.Ready<>(new Thrown(Objects.requireNonNullElse(thrown.getCause(), thrown)));

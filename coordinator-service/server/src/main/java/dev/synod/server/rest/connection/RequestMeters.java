@@ -60,7 +60,7 @@ public final class RequestMeters extends ValveBase {
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
         var span = tracing.begin(request);
-        try {
+        try (var _ = span.makeCurrent()) {
             getNext().invoke(request, response);
         } finally {
             var matched = request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
