@@ -2,6 +2,7 @@ package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.rest.connection.TakenPlaces;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -16,8 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.context.support.ServletRequestHandledEvent;
 import org.springframework.web.servlet.DispatcherServlet;
 
@@ -71,6 +75,23 @@ class DirectRequestsTest {
         assertThat(servedByMvc).isEmpty();
         assertThat(send("GET", hold, "", SAME_FORMAT).statusCode()).isEqualTo(404);
         Eventually.await("Spring MVC says that it has served this", () -> servedByMvc.contains("GET " + hold));
+    }
+
+    /** Spring's client does not tell the length of its JSON, and writes a request in three parts. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3_000})
+    void mayComeInChunksAndNeedNoPlaceForLargeBodies(int padding) {
+        var request = RestClient.create()
+                .put()
+                .uri(http.to("/v1/locks/" + Http.unique("lock") + "/holds/a").build().uri())
+                .header("Padding", "x".repeat(padding))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("session", http.session()));
+
+        try (var _ = TakenPlaces.ofLargeRequests((WebServerApplicationContext) server)) {
+            assertThat(request.retrieve().body(String.class)).contains("\"held\"");
+        }
+        assertThat(servedByMvc).isEmpty();
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.synod.server.rest.connection;
 
+import dev.synod.server.rest.http.BodyLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
     private static final int LONGEST_HEADER = 8 << 10;
 
     /** A larger body can have hundreds of events. */
-    private static final int LARGEST_ORDINARY_BODY = 4 << 10;
+    static final int LARGEST_ORDINARY_BODY = 4 << 10;
 
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]+(:[0-9]{1,5})?");
 
@@ -44,6 +45,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
 
     private final String method;
     private final String path;
+    private final String decodedPath;
     private final @Nullable String query;
     private final byte[] body;
     private final String header;
@@ -62,6 +64,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
         int mark = target.indexOf('?');
         this.method = method;
         this.path = mark < 0 ? target : target.substring(0, mark);
+        this.decodedPath = decoded(path);
         this.query = mark < 0 ? null : target.substring(mark + 1);
         this.priority = RequestPriority.of(method, path, query == null ? "" : query);
         this.body = body;
@@ -87,25 +90,31 @@ final class DirectRequest extends HttpServletRequestWrapper {
 
     /** Whether everybody reads the request in the same way: no unusual characters, a host, no header twice. */
     boolean isPlain() {
+        return !hasRepeatedField()
+                && isHost(getHeader("Host"))
+                && isEach(decodedPath, DirectRequest::isPlain)
+                && !path.contains("//")
+                && !path.contains("/.")
+                && (query == null || isQuery(decoded(query)));
+    }
+
+    /** Spring's RestClient sends {@code Accept-Encoding} twice. No answer here depends on it. */
+    private boolean hasRepeatedField() {
         var all = fields();
         for (int i = 1; i < all.size(); i++) {
+            String name = all.get(i).name();
             for (int earlier = 0; earlier < i; earlier++) {
-                if (all.get(i).name().equalsIgnoreCase(all.get(earlier).name())) {
-                    return false;
+                if (name.equalsIgnoreCase(all.get(earlier).name()) && !name.equalsIgnoreCase("Accept-Encoding")) {
+                    return true;
                 }
             }
         }
-        return isHost(getHeader("Host"))
-                && isEach(decodedPath(), DirectRequest::isPlain)
-                && !path.contains("//")
-                && !path.contains("/.")
-                && !path.endsWith("/")
-                && (query == null || isQuery(decoded(query)));
+        return false;
     }
 
     /** The path with its names as the endpoint gets them, if the request {@link #isPlain()}. */
     String decodedPath() {
-        return decoded(path);
+        return decodedPath;
     }
 
     /** Decodes the two characters of names and session ids that clients encode, as the starter does. */
@@ -158,7 +167,7 @@ final class DirectRequest extends HttpServletRequestWrapper {
     /** A socket's buffer may also have room for requests to which Tomcat must apply its limits. */
     boolean isWithinLimits() {
         int target = path.length() + (query == null ? 0 : query.length());
-        return target + header.length() <= LONGEST_HEADER && body.length <= LargeBuffers.BYTES;
+        return target + header.length() <= LONGEST_HEADER && body.length <= BodyLimit.SMALL;
     }
 
     /** Whether it needs one of the few places for large requests. */

@@ -60,7 +60,8 @@ final class EndpointTable {
 
         private boolean matches(List<String> asked) {
             for (int segment = 0; segment < path.size(); segment++) {
-                if (path.get(segment).charAt(0) != '{' && !path.get(segment).equals(asked.get(segment))) {
+                boolean isName = path.get(segment).charAt(0) == '{';
+                if (isName ? asked.get(segment).isEmpty() : !path.get(segment).equals(asked.get(segment))) {
                     return false;
                 }
             }

@@ -317,14 +317,14 @@ final class IncompleteRequests implements AbstractEndpoint.Handler<NioChannel> {
                 : socket.getLastRead() + socket.getReadTimeout();
         buffers.configureReadBufferForWrite();
         if (buffers.getReadBuffer().position() > 0) {
-            var earlier = RequestFrame.of(buffers.getReadBuffer());
+            var earlier = RequestFrame.of(socket);
             if (earlier.isReady()) {
                 return Optional.of(earlier);
             }
         }
         try {
             boolean isClosed = !ClientSockets.readRequest(socket, largeBuffers);
-            var frame = RequestFrame.of(buffers.getReadBuffer());
+            var frame = RequestFrame.of(socket);
             if (frame.isReady()) {
                 return Optional.of(frame);
             }

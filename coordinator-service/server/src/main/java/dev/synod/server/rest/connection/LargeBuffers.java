@@ -10,7 +10,7 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  */
 final class LargeBuffers {
 
-    /** No larger than Tomcat's limit for a header, or than a body for which the {@code BodyLimit} needs no room. */
+    /** No larger than Tomcat's limit for a header. */
     static final int BYTES = 16 << 10;
 
     private final Set<SocketWrapperBase<?>> enlarged = ConcurrentHashMap.newKeySet();

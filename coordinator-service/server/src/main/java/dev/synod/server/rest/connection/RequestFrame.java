@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.tomcat.util.http.parser.HttpParser;
+import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class RequestFrame {
     private static final int MOST_FIELDS = 32;
 
     private final ByteBuffer buffer;
+    private final int room;
     private int at;
     private int fields;
 
@@ -49,8 +51,9 @@ final class RequestFrame {
     /** What {@code Content-Length} says; empty if there is none. */
     private @Nullable Integer length;
 
-    private RequestFrame(ByteBuffer buffer) {
+    private RequestFrame(ByteBuffer buffer, int room) {
         this.buffer = buffer;
+        this.room = room;
         while (at < buffer.position() && isNewline(buffer.get(at))) {
             at++;
             isPlain = false;
@@ -62,13 +65,19 @@ final class RequestFrame {
 
     /** Reads a buffer that is filled up to its position. */
     static RequestFrame of(ByteBuffer buffer) {
-        return new RequestFrame(buffer);
+        return new RequestFrame(buffer, buffer.limit());
+    }
+
+    /** Reads a socket's buffer. With TLS, most of that is for the next record. */
+    static RequestFrame of(NioSocketWrapper socket) {
+        var buffer = socket.getSocketBufferHandler().getReadBuffer();
+        return ClientSockets.hasTls(socket) ? new RequestFrame(buffer, WatchedProtocol.SOCKET_BUFFER) : of(buffer);
     }
 
     /** Whether to serve the request now. */
     boolean isReady() {
-        // Also if the buffer is larger: with TLS, its rest is for the next record.
-        boolean isFull = buffer.position() >= Math.min(buffer.limit(), WatchedProtocol.SOCKET_BUFFER);
+        boolean isFull = buffer.position() >= room
+                || (buffer.position() >= WatchedProtocol.SOCKET_BUFFER && !isOrdinarySoFar());
         if (isFull || (buffer.position() > 0 && buffer.get(0) == TLS_HANDSHAKE)) {
             return true;
         }
@@ -80,15 +89,33 @@ final class RequestFrame {
                 : length == null || buffer.position() - at >= length;
     }
 
+    /** Such a request may wait in one of the {@link LargeBuffers}: many clients write header and body apart. */
+    private boolean isOrdinarySoFar() {
+        int body = length == null ? buffer.position() - at : length;
+        return isWhole && isPlain && body <= DirectRequest.LARGEST_ORDINARY_BODY;
+    }
+
     /**
      * Returns the request in the buffer. Empty unless it is exactly one whole request, after which the connection stays
      * open.
      */
     Optional<DirectRequest> request() {
-        int body = length == null ? 0 : length;
         // If the length is told in any other way, only Tomcat may decide where the request ends.
-        boolean isOne = isWhole && isPlain && !isExpecting && buffer.position() - at == body;
-        return isOne ? request(body) : Optional.empty();
+        return isWhole && isPlain && !isExpecting ? body().flatMap(this::request) : Optional.empty();
+    }
+
+    /** Empty unless the rest of the buffer is exactly the body. */
+    private Optional<byte[]> body() {
+        int rest = buffer.position() - at;
+        if (isChunked) {
+            return ChunkedBody.read(buffer.slice(at, rest));
+        }
+        if (rest != (length == null ? 0 : length)) {
+            return Optional.empty();
+        }
+        var body = new byte[rest];
+        buffer.get(at, body);
+        return Optional.of(body);
     }
 
     /**
@@ -100,10 +127,10 @@ final class RequestFrame {
             return 0;
         }
         boolean isLarge = length > WatchedProtocol.SOCKET_BUFFER && length <= BodyLimit.BYTES;
-        return isLarge && request(0).isPresent() ? Math.max(0, length - (buffer.position() - at)) : 0;
+        return isLarge && request(new byte[0]).isPresent() ? Math.max(0, length - (buffer.position() - at)) : 0;
     }
 
-    private Optional<DirectRequest> request(int body) {
+    private Optional<DirectRequest> request(byte[] body) {
         String line = text(0, firstLine - 2);
         int method = line.indexOf(' ');
         int path = line.length() - VERSION.length();
@@ -111,12 +138,9 @@ final class RequestFrame {
             return Optional.empty();
         }
         String target = line.substring(method + 1, path);
-        var content = new byte[body];
-        buffer.get(at, content);
         return target.indexOf(' ') >= 0
                 ? Optional.empty()
-                : Optional.of(new DirectRequest(
-                        line.substring(0, method), target, text(firstLine, at), content));
+                : Optional.of(new DirectRequest(line.substring(0, method), target, text(firstLine, at), body));
     }
 
     /** Reads the next line; false if it is not whole. */
@@ -165,7 +189,7 @@ final class RequestFrame {
             }
             case 17 -> {
                 if (isNamed("transfer-encoding", begin)) {
-                    isPlain = false;
+                    isPlain &= !isLengthTold() && text(colon + 1, end).strip().equals("chunked");
                     isChunked |= says("chunked", colon, end);
                 }
             }
@@ -187,10 +211,14 @@ final class RequestFrame {
             isNumber = value >= 0 && value <= 9;
             told = 10 * told + value;
         }
-        isPlain &= isNumber && length == null;
+        isPlain &= isNumber && !isLengthTold();
         if (isNumber && length == null) {
             length = told;
         }
+    }
+
+    private boolean isLengthTold() {
+        return isChunked || length != null;
     }
 
     private boolean isNamed(String name, int begin) {

@@ -261,7 +261,7 @@ final class RequestLoop {
                 leave();
                 return;
             }
-            var frame = RequestFrame.of(socket.getSocketBufferHandler().getReadBuffer());
+            var frame = RequestFrame.of(socket);
             if (!frame.isReady()) {
                 return;
             }

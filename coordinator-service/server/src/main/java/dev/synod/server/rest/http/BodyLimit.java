@@ -25,7 +25,7 @@ public final class BodyLimit extends HttpFilter {
     public static final int BYTES = 1 << 20;
 
     /** Up to this size, a body costs no more memory than the rest of its request. */
-    private static final int SMALL = 16 << 10;
+    public static final int SMALL = 16 << 10;
 
     private final transient JsonMapper mapper;
     private final transient ClientRoom room;

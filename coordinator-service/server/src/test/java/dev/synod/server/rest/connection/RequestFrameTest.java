@@ -13,6 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestFrameTest {
 
     private static final String PUT = "PUT /v1/locks/a/holds/b HTTP/1.1\r\nHost: x\r\n";
+    private static final String CHUNKED = PUT + "Transfer-Encoding: chunked\r\n\r\n";
+    private static final String CHUNKS = "2\r\n{}\r\n0\r\n\r\n";
 
     @ParameterizedTest
     @ValueSource(
@@ -57,6 +59,17 @@ class RequestFrameTest {
         assertThat(isReady("GET /" + "x".repeat(994), 1_000)).isFalse();
     }
 
+    @Test
+    void aLargeBufferWaitsOnlyForTheRestOfAnOrdinaryBody() {
+        String part = "x".repeat(3_000);
+
+        assertThat(isReady(PUT + "Content-Length: 4000\r\n\r\n" + part, LargeBuffers.BYTES)).isFalse();
+        assertThat(isReady(CHUNKED + "bb8\r\n" + part, LargeBuffers.BYTES)).isFalse();
+        assertThat(isReady(PUT + "Content-Length: 5000\r\n\r\n" + part, LargeBuffers.BYTES)).isTrue();
+        assertThat(isReady(CHUNKED + "2000\r\n" + part + part, LargeBuffers.BYTES)).isTrue();
+        assertThat(isReady(PUT + "Padding: " + part, LargeBuffers.BYTES)).isTrue();
+    }
+
     /** If the end of a request were guessed wrongly, the rest of its body would be read as the next request. */
     @ParameterizedTest
     @ValueSource(
@@ -67,11 +80,35 @@ class RequestFrameTest {
                 PUT + "Content-Length: 2\r\nTransfer-Encoding: chunked\r\n\r\n{}",
                 PUT + "Transfer-Encoding : chunked\r\n\r\n",
                 PUT + "Content-Length: 2\r\n\r\n{}GET /next",
+                PUT + "Content-Length: 12\r\nTransfer-Encoding: chunked\r\n\r\n" + CHUNKS,
+                PUT + "Transfer-Encoding: chunked\r\nContent-Length: 12\r\n\r\n" + CHUNKS,
+                PUT + "Transfer-Encoding: gzip, chunked\r\n\r\n" + CHUNKS,
+                PUT + "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked\r\n\r\n" + CHUNKS,
+                PUT + "Transfer-Encoding: chunked\r\nTransfer-Encoding: identity\r\n\r\n" + CHUNKS,
+                CHUNKED + CHUNKS + "GET /next",
+                CHUNKED + "2;extension\r\n{}\r\n0\r\n\r\n",
+                CHUNKED + "2\r\n{}\r\n0\r\nTrailer: 1\r\n\r\n",
+                CHUNKED + "2\n{}\r\n0\r\n\r\n",
+                CHUNKED + "2\r\n{}xx0\r\n\r\n",
+                CHUNKED + "2\r\n{}\r\n\r\n\r\n",
+                CHUNKED + "+" + CHUNKS,
+                CHUNKED + "10000000" + CHUNKS,
+                CHUNKED + "fff" + CHUNKS,
                 PUT + "Connection: close\r\n\r\n",
                 "GET /v1/locks HTTP/1.0\r\n\r\n"
             })
     void onlyTomcatAnswersWhatIsNotExactlyOneWholeRequest(String text) {
         assertThat(priority(text)).isEmpty();
+    }
+
+    @Test
+    void joinsChunksWhenTheLastOneHasArrived() {
+        String whole = CHUNKED + "5\r\n0\r\n\r\n\r\nA\r\n0123456789\r\n" + CHUNKS;
+
+        assertThat(frame(whole).request().orElseThrow().body()).asString().isEqualTo("0\r\n\r\n0123456789{}");
+        for (int end = 0; end < whole.length(); end++) {
+            assertThat(frame(whole.substring(0, end)).request()).as("%d bytes", end).isEmpty();
+        }
     }
 
     /** The same holds for the body of a refused request. */
