@@ -58,4 +58,28 @@ class ObserverSnapshotsTest {
 
         assertThat(parts.getFirst().bytes()).isEqualTo(table.wait(table.president().snapshot()).bytes());
     }
+
+    /** The snapshot may hide the decree of a new president, who knows nothing of the read. */
+    @Test
+    void itAsksForOpenReadsAgainAfterASnapshot() {
+        var observer = table.node(OBSERVER.number());
+        var voters = table.others(observer).stream().map(node -> node.status().self()).toList();
+        voters.forEach(voter -> table.cut(voter, OBSERVER));
+        table.advance(Duration.ofMinutes(1)); // until the voters keep no decrees for it
+        work();
+        var missed = table.president().status().appliedThrough();
+        table.holdBackground(OBSERVER); // so it cannot decode the snapshot yet
+        voters.forEach(voter -> table.mend(voter, OBSERVER));
+        table.advance(WITHIN);
+        table.lose(PeerMessage.AskPosition.class::isInstance);
+        var read = observer.read(state -> 1, WITHIN);
+        table.settle();
+        assertThat(observer.status().appliedThrough()).isLessThan(missed);
+
+        table.lose(message -> false);
+        table.releaseBackground();
+        table.advance(Duration.ofMillis(100));
+
+        assertThat(read).isCompletedWithValueMatching(Answer.Done.class::isInstance);
+    }
 }
