@@ -376,8 +376,9 @@ final class ObserverSync {
         }
     }
 
+    /** A removed president is no contact, but it presides until it has handed over. So its connection stays. */
     private void put(Map<NodeId, String> wanted, NodeId node, Map<NodeId, String> contacts) {
-        var address = contacts.getOrDefault(node, addresses.get(node));
+        var address = contacts.getOrDefault(node, addresses.getOrDefault(node, connected.get(node)));
         if (address != null) {
             wanted.put(node, address);
         }

@@ -51,6 +51,17 @@ class ObserverFailoverTest {
         assertAllDone(answers, Duration.ofMillis(100));
     }
 
+    @Test
+    void observersStayConnectedToARemovedPresidentUntilItHasHandedOver() {
+        var president = table.president();
+        table.wait(president.administer(new AdminRequest.Remove(president.status().self()), WITHIN));
+
+        for (int round = 0; round < 30; round++) {
+            assertAllAnswer(node -> node.submit(HARMLESS, WITHIN), Duration.ofMillis(100));
+        }
+        assertThat(table.president()).isNotSameAs(president);
+    }
+
     /** As when its machine fails: no connection is closed. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
