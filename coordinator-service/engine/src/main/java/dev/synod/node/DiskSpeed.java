@@ -40,7 +40,7 @@ final class DiskSpeed {
         sustained = Math.min(last, took);
         last = took;
         longInARow = took > SHORT_SYNC ? Math.min(SYNCS_TO_REMEMBER, longInARow + 1) : 0;
-        slowInARow = took > patience / SLOW_DIVISOR ? slowInARow + 1 : 0;
+        slowInARow = isSlowSync(took) ? slowInARow + 1 : 0;
     }
 
     void endTurn(long now) {
@@ -50,10 +50,15 @@ final class DiskSpeed {
 
     /**
      * Whether the loop gains if another thread syncs. Not if some syncs are short: then the others only waited for a
-     * processor. And not if the loop would wait for the sync anyway, which it does after {@code limit} nanoseconds.
+     * processor. And not if the loop would wait for the sync anyway, as it does for a slow one.
      */
-    boolean isWorthAThread(long limit) {
-        return longInARow == SYNCS_TO_REMEMBER && sustained < limit;
+    boolean isWorthAThread() {
+        return longInARow == SYNCS_TO_REMEMBER && !isSlowSync(sustained);
+    }
+
+    /** One limit for the loop's waiting and for the hand-over: between two, a president would delay all for ever. */
+    boolean isSlowSync(long nanos) {
+        return nanos > patience / SLOW_DIVISOR;
     }
 
     /** Whether the disk is so slow that another node should preside. */

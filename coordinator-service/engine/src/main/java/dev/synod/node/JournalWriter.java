@@ -105,7 +105,7 @@ final class JournalWriter {
 
     /** A disk that hangs must stop the node. Otherwise a president would go on without its own votes, for ever. */
     private boolean mustEnd(boolean wait) {
-        return wait || running.orElseThrow().result.isDone() || ports.clock().nanos() - triedAt >= heartbeat;
+        return wait || running.orElseThrow().result.isDone() || speed.isSlowSync(ports.clock().nanos() - triedAt);
     }
 
     /**
@@ -136,7 +136,7 @@ final class JournalWriter {
         triedAt = now;
         var sync = new Sync(appended, now);
         Optional<Executor> thread =
-                wait || isDiskFull || !speed.isWorthAThread(heartbeat) ? Optional.empty() : journal.syncThread();
+                wait || isDiskFull || !speed.isWorthAThread() ? Optional.empty() : journal.syncThread();
         if (thread.isEmpty()) {
             end(sync);
             return;

@@ -22,6 +22,7 @@ class JournalWriterTest {
 
     private static final long MILLISECOND = 1_000_000;
     private static final long HEARTBEAT = 50 * MILLISECOND;
+    private static final long PATIENCE = 8 * HEARTBEAT;
 
     private final ArrayDeque<Runnable> thread = new ArrayDeque<>();
     private Runnable onSync = () -> {};
@@ -32,7 +33,7 @@ class JournalWriterTest {
         now += syncTakes;
         onSync.run();
     });
-    private final DiskSpeed speed = new DiskSpeed(8 * HEARTBEAT, new NodeCounters(), 0);
+    private final DiskSpeed speed = new DiskSpeed(PATIENCE, new NodeCounters(), 0);
     private final JournalWriter writer = new JournalWriter(
             new NodePorts(journal, (to, message) -> {}, new HandClock(() -> now), bound -> 0, Runnable::run),
             speed,
@@ -78,10 +79,21 @@ class JournalWriterTest {
     }
 
     @Test
-    void theLoopWaitsForASyncThatIsOlderThanAHeartbeatAndItHappensOnce() {
+    void theLoopGoesOnWhileSyncsAreNotSlowEnoughForAHandOver() {
+        syncTakes = PATIENCE / 2;
+        beginSyncInThread();
+
+        now += syncTakes;
+
+        assertThat(speed.isSlow()).isFalse();
+        assertThat(writer.isDue(false)).isFalse();
+    }
+
+    @Test
+    void theLoopWaitsForASlowSyncAndItHappensOnce() {
         beginSyncInThread();
         writer.hold(message(1));
-        now += HEARTBEAT;
+        now += PATIENCE / 2 + 1;
 
         assertThat(writer.isDue(false)).isTrue();
         writer.persist(false);
@@ -129,7 +141,7 @@ class JournalWriterTest {
             syncTakes = sync % 5 == 0 ? MILLISECOND / 5 : 2 * MILLISECOND;
             syncOnce();
         }
-        syncTakes = 2 * HEARTBEAT;
+        syncTakes = PATIENCE / 2 + 1;
         for (int sync = 1; sync <= 50; sync++) {
             syncOnce();
         }
