@@ -40,11 +40,15 @@ sealed interface Schedule {
     /**
      * The firings of a cron expression. A call belongs to the newest firing at or before it. If the clock was set back,
      * a call may come a little before its firing: up to five seconds, and at most a quarter of the period, are
-     * accepted.
+     * accepted. But if the firing before it has had no call, a busy scheduler makes that call now.
      */
-    record Cron(CronExpression expression, ZoneId zone) implements Schedule {
+    final class Cron implements Schedule {
 
         private static final Duration EARLY = Duration.ofSeconds(5);
+
+        /** Timers and clocks differ by less than this, also if nobody sets a clock. */
+        private static final Duration ON_TIME = Duration.ofMillis(50);
+
         private static final Duration LATE = Duration.ofMinutes(1);
         private static final Duration STEP = Duration.ofMinutes(1);
         private static final Duration LONGEST_CHANGE = Duration.ofDays(2);
@@ -54,13 +58,29 @@ sealed interface Schedule {
             Duration.ofMinutes(2), Duration.ofHours(2), Duration.ofDays(2), Duration.ofDays(62), Duration.ofDays(3_660)
         };
 
+        private final CronExpression expression;
+        private final ZoneId zone;
+        private @Nullable Instant last;
+
+        Cron(CronExpression expression, ZoneId zone) {
+            this.expression = expression;
+            this.zone = zone;
+        }
+
         @Override
-        public Instant at(Instant now) {
+        public synchronized Instant at(Instant now) {
             var before = before(now);
             var next = next(before);
             var quarter = Duration.between(before, next).dividedBy(4);
-            var early = quarter.compareTo(EARLY) < 0 ? quarter : EARLY;
-            return next.minus(early).isAfter(now) ? before : next;
+            var most = last != null && last.isBefore(before) ? ON_TIME : EARLY;
+            var early = quarter.compareTo(most) < 0 ? quarter : most;
+            last = next.minus(early).isAfter(now) ? before : next;
+            return last;
+        }
+
+        @Override
+        public synchronized void restart() {
+            last = null;
         }
 
         @Override

@@ -36,6 +36,34 @@ class ScheduleTest {
         assertThat(new Schedule.Cron(CronExpression.parse(cron), ZoneOffset.UTC).at(call)).isEqualTo(firing);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10, 28, 20, other tasks have kept the scheduler busy",
+        "20, 28, 30, the clock was set back",
+        "10, 29.998, 30, the first run was long"
+    })
+    void aCallShortlyBeforeAFiringIsLateIfTheOneBeforeHadNoCall(String first, String call, String firing, String why) {
+        var firings = new Schedule.Cron(CronExpression.parse("*/10 * * * * *"), ZoneOffset.UTC);
+        firings.at(second(first));
+
+        assertThat(firings.at(second(call))).as(why).isEqualTo(second(firing));
+        assertThat(firings.at(second("30"))).isEqualTo(second("30"));
+    }
+
+    @Test
+    void firingsUnderAnotherLeaderMakeNoCallLate() {
+        var firings = new Schedule.Cron(CronExpression.parse("*/10 * * * * *"), ZoneOffset.UTC);
+        firings.at(second("10"));
+
+        firings.restart();
+
+        assertThat(firings.at(second("28"))).isEqualTo(second("30"));
+    }
+
+    private static Instant second(String ofMinute) {
+        return Instant.parse("2026-03-10T02:00:" + ofMinute + "Z");
+    }
+
     /** A start looks back for abandoned runs only until it finds a time that is not recent. */
     @ParameterizedTest
     @CsvSource({
