@@ -12,7 +12,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 /**
  * Publishes the method's return value as an event. Nothing is published if the method throws, or returns null or an
  * empty {@link Optional}. If it returns a stage or a future, the value is published when that completes; if it returns
- * a {@code Mono}, a {@code Flux} or another publisher, each element is published before the subscriber gets it.
+ * a {@code Mono}, a {@code Flux} or another publisher, each element is published before the subscriber gets it. Of
+ * Kotlin's {@code Result}, only the value of a success is published.
  *
  * <p>The event is published after the surrounding transaction has committed, also a reactive one, or after the method
  * has returned if there is no transaction. The events of a transaction are published in the order in which their
@@ -42,7 +43,10 @@ public @interface CausalEvent {
     /** Name of the topic. May contain placeholders and SpEL over the parameters, as in {@link DistributedLock#name}. */
     String topic();
 
-    /** Type of the event, 1 to 200 characters, no control characters. Default: the name of the method. */
+    /**
+     * Type of the event, 1 to 200 characters, no control characters. Default: the name of the method. Set it if a
+     * Kotlin function is internal or uses value classes, because the compiler then changes its name.
+     */
     String type() default "";
 
     /**

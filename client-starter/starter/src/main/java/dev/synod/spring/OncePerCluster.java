@@ -29,7 +29,8 @@ public @interface OncePerCluster {
      * Name of the job, unique in the cluster. May contain placeholders and SpEL over beans. Default:
      * {@code package.Class.method}, followed by {@code .bean} if the bean's name is not that of its class. So several
      * beans of one class have several jobs. If they have the same name, the application does not start.
-     * If the default is not a valid name, its end is replaced by a digest.
+     * If the default is not a valid name, its end is replaced by a digest. Name the job of an internal Kotlin function,
+     * whose default depends on its module.
      */
     String value() default "";
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.DirectFieldAccessor;
 
 /**
  * Publishes the results of one method as events.
@@ -50,12 +51,23 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
 
         /** Throws if the result gives no valid event. Call it before the commit, so that the work is rolled back. */
         private Optional<Publication> publication(@Nullable Object result) {
-            var value = result instanceof Optional<?> optional ? optional.orElse(null) : result;
+            var value = result == null ? null : valueOf(result);
             if (value == null) {
                 return Optional.empty();
             }
             var key = how.key().map(template -> template.of(arguments, value)).filter(text -> !text.isEmpty());
             return Optional.of(new Publication(how.type(), key, value));
+        }
+
+        /** Kotlin's types are known by name, because they may not be on the class path. */
+        private static @Nullable Object valueOf(Object result) {
+            if (result instanceof Optional<?> optional) {
+                return optional.orElse(null);
+            }
+            var value = result.getClass().getName().equals("kotlin.Result")
+                    ? new DirectFieldAccessor(result).getPropertyValue("value")
+                    : result;
+            return value == null || value.getClass().getName().equals("kotlin.Result$Failure") ? null : value;
         }
 
         private void publishAfterCommit(Publication publication) {
