@@ -1,6 +1,7 @@
 package dev.synod.kotlin
 
 import dev.synod.client.Events
+import dev.synod.client.LockUnavailableException
 import dev.synod.client.Locks
 import dev.synod.spring.CausalEvent
 import dev.synod.spring.DistributedLock
@@ -51,7 +52,7 @@ class SuspendingFunctionsTest {
     }
 
     @Test
-    fun aLockIsHeldWhileAFlowIsCollected() {
+    fun aLockIsHeldWhileAFlowProduces() {
         whileSuspended({ gate -> digest.flow(gate).toList().single() }) { assertThat(isFree("flow")).isFalse() }
 
         assertThat(isFree("flow")).isTrue()
@@ -60,6 +61,42 @@ class SuspendingFunctionsTest {
     @Test
     fun anotherFunctionInsideSharesTheLock() {
         assertThat(runBlocking { digest.nested() }).isEqualTo("sent")
+    }
+
+    /** As in a controller, the waiter has no dispatcher. So it goes on in the thread of the holder. */
+    @Test
+    fun aCoroutineThatTheHolderResumesDoesNotShareItsLock() {
+        val news = CompletableDeferred<String>()
+        val waiter = CoroutineScope(Dispatchers.Unconfined).async {
+            news.await()
+            runCatching { digest.alone { "sent twice" } }.exceptionOrNull()
+        }
+
+        val failure = runBlocking(Dispatchers.Unconfined) {
+            digest.alone {
+                news.complete("sent")
+                waiter.await()
+            }
+        }
+
+        assertThat(failure).isInstanceOf(LockUnavailableException::class.java)
+    }
+
+    @Test
+    fun aFlowAndAFunctionInsideEachOtherShareTheLock() {
+        val inner = digest.aloneInFlow { digest.alone { "sent" } }
+
+        assertThat(runBlocking { digest.alone { inner.toList().single() } }).isEqualTo("sent")
+    }
+
+    @Test
+    fun onlyTheValueOfASuccessfulResultIsPublished() {
+        for (value in listOf("sent", null)) {
+            digest.tried(value)
+            runBlocking { digest.triedLater(value) }
+        }
+
+        assertThat(events.after("tried", 0, Duration.ZERO).map { it.data() }).containsExactly("sent", "sent")
     }
 
     @Test
@@ -172,6 +209,18 @@ class SuspendingFunctionsTest {
 
         @DistributedLock(name = "nested")
         open suspend fun nested(): String = other.inner()
+
+        @DistributedLock(name = "alone", waitAtMost = "0s")
+        open suspend fun alone(work: suspend () -> Any?): Any? = work()
+
+        @DistributedLock(name = "alone", waitAtMost = "0s")
+        open fun aloneInFlow(work: suspend () -> Any?): Flow<String> = flow { emit(work().toString()) }
+
+        @CausalEvent(topic = "tried")
+        open fun tried(value: String?): Result<String> = runCatching { checkNotNull(value) }
+
+        @CausalEvent(topic = "tried")
+        open suspend fun triedLater(value: String?): Result<String> = runCatching { checkNotNull(value) }
 
         @CausalEvent(topic = "digest")
         open suspend fun published(gate: CompletableDeferred<String>): String = work(gate)

@@ -25,6 +25,15 @@ import org.springframework.core.annotation.AliasFor;
  * <p>If the caller has a transaction, the lock is held until that has ended too. Calls inside the method, and later
  * calls in the same transaction, share the lock. They do not wait for their own thread.
  *
+ * <p>As with any reentrant lock, that includes callbacks which the method runs in its thread. If it completes a future
+ * or emits to a sink, calls of those who waited for that can enter the lock beside it. So do that after the method has
+ * returned.
+ *
+ * <p>A {@code Mono}, a {@code Flux}, a {@code Flow} or a suspending function shares its lock with such calls only if
+ * they are part of its chain or coroutine, or of its caller's transaction. Blocking calls inside it have neither the
+ * lock nor its fencing token once the work has changed threads. For {@link Fenced}, pass the {@link HeldLock} to
+ * {@code CurrentLease.with}. The lock covers the code that produces elements, not the code that collects them.
+ *
  * <p>In a transaction of the caller, call the method before you read or write the same data. The lock does not refresh
  * what the transaction has read before, such as a loaded JPA entity or any row in MySQL's REPEATABLE READ; only
  * {@link Fenced} or {@code @Version} notices that. And two transactions that lock a row and this lock in different

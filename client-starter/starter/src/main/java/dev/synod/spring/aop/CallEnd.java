@@ -7,6 +7,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -237,10 +238,12 @@ public final class CallEnd {
     /**
      * Calls {@code over} once when the work is over, with its value or its failure. Returns what the caller gets: a
      * dependent stage if the method's type allows it, so that the caller continues after {@code over}.
+     *
+     * @param threads runs {@code over} when a stage completes
      */
-    Object follow(Object result, BiConsumer<@Nullable Object, @Nullable Throwable> over) {
+    Object follow(Object result, Executor threads, BiConsumer<@Nullable Object, @Nullable Throwable> over) {
         if (result instanceof CompletionStage<?> stage) {
-            return returned(stage.whenComplete(over), stage);
+            return returned(stage.whenCompleteAsync(over, threads), stage);
         }
         var future = (Future<?>) result;
         if (future.isDone()) {

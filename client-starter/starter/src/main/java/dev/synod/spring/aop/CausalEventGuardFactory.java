@@ -122,7 +122,7 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
             var known = CausalContextHolder.current();
             var commit = CommitQueue.ofThread(call);
             Executor later = begun instanceof CompletionStage<?> ? threads : Runnable::run;
-            return end.follow(begun, (value, failure) -> {
+            return end.follow(begun, Runnable::run, (value, failure) -> {
                 if (failure == null) {
                     commit.add(call.prepare(known, value), later);
                 }

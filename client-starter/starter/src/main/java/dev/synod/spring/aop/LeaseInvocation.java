@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
 import dev.synod.spring.Otherwise;
@@ -9,7 +10,9 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,11 +108,34 @@ record LeaseInvocation(
                 whenLost == WhenLost.CANCEL ? source.onLost(lease, () -> cancel(begun, lease)) : () -> {};
         var working = source.continueElsewhere(lease);
         var transaction = TransactionEnd.ofThread();
-        return end.follow(begun, (value, failure) -> {
+        return end.follow(begun, leaving(), (value, failure) -> {
             unwatch.run();
             working.run();
             leave(lease, failure == null ? inner.result() : WorkResult.failed(failure), transaction);
         });
+    }
+
+    /**
+     * The thread that completes a stage may be an event loop, which must not wait for Synod. The caller's may: it has
+     * waited for the lease too.
+     */
+    private Executor leaving() {
+        var caller = Thread.currentThread();
+        return task -> {
+            if (!source.waits() || Thread.currentThread().equals(caller)) {
+                task.run();
+                return;
+            }
+            var known = CausalContextHolder.current();
+            try {
+                source.threads().execute(() -> CausalContextHolder.with(known, () -> {
+                    task.run();
+                    return known;
+                }));
+            } catch (RejectedExecutionException shutDown) {
+                task.run();
+            }
+        };
     }
 
     /** Ends the lease now, or with the transaction that the caller had. */

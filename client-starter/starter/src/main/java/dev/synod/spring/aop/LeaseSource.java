@@ -2,6 +2,7 @@ package dev.synod.spring.aop;
 
 import dev.synod.client.Lease;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the leases under which the calls of a method run. */
@@ -42,6 +43,11 @@ interface LeaseSource {
 
     /** Whether {@link #enter} may wait for an answer from Synod. */
     boolean waits();
+
+    /** Where {@link #leave} may wait for Synod, if this source {@link #waits}. */
+    default Executor threads() {
+        return Runnable::run;
+    }
 
     /** Whether {@link #leave} must know if another annotation has skipped the call. */
     default boolean recordsSkipped() {

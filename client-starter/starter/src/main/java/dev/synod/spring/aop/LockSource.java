@@ -10,6 +10,7 @@ import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ final class LockSource implements LeaseSource {
     private final Duration wait;
     private final Supplier<TransactionalLocks> locks;
     private final RunningCalls running;
+    private final Executor threads;
 
     LockSource(NameTemplate name, LockOptions options, Duration wait, Context context) {
         this.name = name;
@@ -29,10 +31,11 @@ final class LockSource implements LeaseSource {
         this.wait = wait;
         locks = () -> context.locks().get().writtenAs(name.toString());
         running = context.running();
+        threads = context.threads();
     }
 
     /** What all annotations that acquire locks have in common. */
-    record Context(Supplier<TransactionalLocks> locks, RunningCalls running, AnnotationTexts texts) {}
+    record Context(Supplier<TransactionalLocks> locks, RunningCalls running, AnnotationTexts texts, Executor threads) {}
 
     @Override
     public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
@@ -100,5 +103,10 @@ final class LockSource implements LeaseSource {
     @Override
     public boolean waits() {
         return true;
+    }
+
+    @Override
+    public Executor threads() {
+        return threads;
     }
 }

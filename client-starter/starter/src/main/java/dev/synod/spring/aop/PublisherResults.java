@@ -13,6 +13,7 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ReflectionUtils;
+import reactor.core.CorePublisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -61,6 +62,11 @@ final class PublisherResults {
                 CoroutinesUtils.class, "invokeSuspendingFunction", Method.class, Object.class, Object[].class);
         var result = ReflectionUtils.invokeMethod(requireNonNull(invoke), null, method, target, new Object[0]);
         return Flux.from((Publisher<?>) requireNonNull(result));
+    }
+
+    /** Whether Reactor's context reaches the publishers inside such a result. RxJava's types have none. */
+    boolean passesContext() {
+        return CorePublisher.class.isAssignableFrom(adapter.getReactiveType()) || isFlow(adapter.getReactiveType());
     }
 
     boolean canBeEmpty() {

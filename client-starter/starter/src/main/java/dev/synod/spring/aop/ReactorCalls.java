@@ -14,15 +14,11 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
-import org.springframework.core.task.support.ExecutorServiceAdapter;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
@@ -31,37 +27,7 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReactorCalls {
 
-    /** How many subscriptions may wait for Synod in platform threads. Further ones wait for a thread first. */
-    private static final int MOST_WAITING = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
-
-    private static final int IDLE_SECONDS = 60;
-
-    /** From this Java on, a virtual thread that waits in a monitor blocks no other (JEP 491). */
-    private static final int WITHOUT_PINNING = 24;
-
-    /**
-     * The threads in which subscriptions wait for a lease. Reactor's shared ones are only ten for each core. If waiters
-     * took them all, the holder could neither finish its work nor release the lock for which they wait.
-     */
-    private static final Scheduler WAITING =
-            Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads() : platformThreads();
-
     private ReactorCalls() {}
-
-    private static Scheduler virtualThreads() {
-        var threads = new VirtualThreadTaskExecutor("synod-waits-");
-        return Schedulers.fromExecutorService(new ExecutorServiceAdapter(threads), "synod-waits");
-    }
-
-    /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
-    private static Scheduler platformThreads() {
-        var threads = new CustomizableThreadFactory("synod-waits-");
-        threads.setDaemon(true);
-        var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
-                MOST_WAITING, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
-        scheduler.init();
-        return scheduler;
-    }
 
     static Object call(LeaseInvocation guard, MethodInvocation invocation) {
         var first = (ProxyMethodInvocation) invocation;
@@ -69,8 +35,11 @@ final class ReactorCalls {
         return guard.end().publisher().of(Flux.deferContextual(context -> {
             // An invocation can proceed only once.
             var call = (ProxyMethodInvocation) first.invocableClone();
-            var outer = context.<Deque<LockUse>>getOrEmpty(Subscription.class).orElseGet(LockUse::ofThread);
             var transaction = CallerTransaction.of(context);
+            var outer = context.<Deque<LockUse>>getOrEmpty(Subscription.class)
+                    .orElseGet(() -> guard.end().publisher().passesContext() && !transaction.isPending()
+                            ? LockUse.outsideContexts()
+                            : LockUse.ofThread());
             // In a transaction, the next call shares the locks of this one, too.
             var locks = transaction.isPending() ? outer : new ConcurrentLinkedDeque<>(outer);
             var commits = new InnerCommits(context);
@@ -126,7 +95,7 @@ final class ReactorCalls {
         Flux<Object> run() {
             var entered = Mono.fromCallable(this::enter);
             var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
-            return onItsThread(entered, WAITING)
+            return onItsThread(entered, ReactorThreads.WAITING)
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get()) : refused())
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
@@ -149,6 +118,9 @@ final class ReactorCalls {
                 return Optional.empty();
             }
             var granted = entered.get();
+            if (granted instanceof LockUse use && guard.end().publisher().passesContext()) {
+                use.shareByContext();
+            }
             synchronized (this) {
                 if (!isOver) {
                     lease = granted;
@@ -232,7 +204,7 @@ final class ReactorCalls {
 
         private Mono<Void> leave(Lease granted, WorkResult result) {
             Mono<Void> left = Mono.fromRunnable(() -> guard.leave(granted, result, transaction.end()));
-            return onItsThread(left, Schedulers.boundedElastic());
+            return onItsThread(left, ReactorThreads.ENDING);
         }
     }
 

@@ -6,7 +6,6 @@ import dev.synod.spring.transaction.ReactiveTransactionEnd;
 import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /**
@@ -41,7 +40,7 @@ final class ReactorEvents {
 
     private static CompletableFuture<Void> begin(Runnable publish, ContextView context) {
         var registered = new CompletableFuture<Void>();
-        var running = registered.thenRunAsync(publish, Schedulers.boundedElastic()::schedule);
+        var running = registered.thenRunAsync(publish, ReactorThreads.ENDING::schedule);
         context.<InnerCommits>getOrEmpty(InnerCommits.class)
                 .ifPresent(commits -> commits.add(running.exceptionally(failure -> null)));
         registered.complete(null); // from now on, the leases around it wait for the event

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
@@ -72,7 +73,7 @@ final class ScheduledRunGuard implements LeaseSource {
     record Job(String name, Schedule firings, int maxAttempts, boolean overlap) {}
 
     /** What all jobs of a process share. */
-    record Context(Supplier<Runs> runs, Clock clock, RunningCalls running) {}
+    record Context(Supplier<Runs> runs, Clock clock, RunningCalls running, Executor threads) {}
 
     Job job() {
         return job;
@@ -292,5 +293,10 @@ final class ScheduledRunGuard implements LeaseSource {
     @Override
     public boolean recordsSkipped() {
         return true;
+    }
+
+    @Override
+    public Executor threads() {
+        return context.threads();
     }
 }

@@ -46,8 +46,8 @@ public final class SynodAdvisors {
         locks = SingletonSupplier.of(() -> TransactionalLocks.of(ports.locks().get()));
         registry = new ElectionRegistry(ports.elections());
         jobs = new OncePerClusterGuardFactory(
-                new ScheduledRunGuard.Context(ports.runs(), ports.clock(), running), texts);
-        var context = new LockSource.Context(locks, running, texts);
+                new ScheduledRunGuard.Context(ports.runs(), ports.clock(), running, ports.threads()), texts);
+        var context = new LockSource.Context(locks, running, texts, ports.threads());
         interceptors = Map.of(
                 LeaderOnly.class,
                 new GuardInterceptor(jobs.behind(new LeaderOnlyGuardFactory(registry, texts))),

@@ -46,7 +46,8 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         return CurrentLease.current().orElseThrow(() -> new IllegalStateException("@Fenced on "
                 + call.getMethod().getDeclaringClass().getName() + "." + call.getMethod().getName()
                 + "() has no fencing token: put @DistributedLock, @LeaderOnly or"
-                + " @OncePerCluster on the method or on its caller, or call it in CurrentLease.with(lease, ...)"));
+                + " @OncePerCluster on the method or on its caller, or call it in CurrentLease.with(lease, ...)."
+                + " A reactive or suspending caller needs the latter, since its work changes threads"));
     }
 
     /** If the first check rejects a valid lease, each call under it fails. So the exception names the remedies. */

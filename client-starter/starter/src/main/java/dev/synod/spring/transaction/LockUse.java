@@ -21,6 +21,7 @@ public final class LockUse implements HeldLock {
     private final boolean isShareable;
     private final Deque<LockUse> thread;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private volatile boolean isSharedByContext;
 
     /**
      * A use that the current thread has from now on.
@@ -38,6 +39,21 @@ public final class LockUse implements HeldLock {
     /** What the current thread has, or the subscription for which it works now. */
     public static Deque<LockUse> ofThread() {
         return THREAD.get();
+    }
+
+    /** Notes that the subscriptions inside this one get the hold from Reactor's context. */
+    public void shareByContext() {
+        isSharedByContext = true;
+    }
+
+    /**
+     * What the current thread has for a subscription whose context names no holder. It is no part of a subscription
+     * that {@link #shareByContext}: that may only have woken it, as a sink does in the thread that emits.
+     */
+    public static Deque<LockUse> outsideContexts() {
+        var uses = new ConcurrentLinkedDeque<>(ofThread());
+        uses.removeIf(use -> use.isSharedByContext);
+        return uses;
     }
 
     /** Runs work of a subscription, which has these locks in whatever thread it runs. */

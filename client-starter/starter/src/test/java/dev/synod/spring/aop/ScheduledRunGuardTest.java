@@ -21,7 +21,8 @@ class ScheduledRunGuardTest {
                             throw new AssertionError("nothing is claimed");
                         },
                         Clock.systemUTC(),
-                        new RunningCalls()));
+                        new RunningCalls(),
+                        Runnable::run));
         guard.calledOn(job);
 
         guard.takeOver(Instant.EPOCH);

@@ -1,0 +1,49 @@
+package dev.synod.spring.aop;
+
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.core.task.support.ExecutorServiceAdapter;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * The threads in which subscriptions wait for Synod. Reactor's shared ones are only ten for each core, and the
+ * application may need them all. Loaded only if Reactor is on the class path.
+ */
+final class ReactorThreads {
+
+    /** How many platform threads each kind has at most. Further subscriptions wait for a thread first. */
+    private static final int MOST = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
+
+    private static final int IDLE_SECONDS = 60;
+
+    /** From this Java on, a virtual thread that waits in a monitor blocks no other (JEP 491). */
+    private static final int WITHOUT_PINNING = 24;
+
+    /** For subscriptions that wait for a lease. */
+    static final Scheduler WAITING = create("synod-waits");
+
+    /** For events and releases. If waiters took all threads, the holder could not release the lock for them. */
+    static final Scheduler ENDING = create("synod-ends");
+
+    private ReactorThreads() {}
+
+    private static Scheduler create(String name) {
+        return Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads(name) : platformThreads(name);
+    }
+
+    private static Scheduler virtualThreads(String name) {
+        var threads = new VirtualThreadTaskExecutor(name + "-");
+        return Schedulers.fromExecutorService(new ExecutorServiceAdapter(threads), name);
+    }
+
+    /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
+    private static Scheduler platformThreads(String name) {
+        var threads = new CustomizableThreadFactory(name + "-");
+        threads.setDaemon(true);
+        var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
+                MOST, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
+        scheduler.init();
+        return scheduler;
+    }
+}
