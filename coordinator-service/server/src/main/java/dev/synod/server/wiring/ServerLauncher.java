@@ -1,8 +1,10 @@
 package dev.synod.server.wiring;
 
+import ch.qos.logback.classic.LoggerContext;
 import dev.synod.server.transport.NameCache;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.Banner;
@@ -14,6 +16,7 @@ import org.springframework.core.env.StandardEnvironment;
 /** Runs one instance in this process. */
 public final class ServerLauncher {
 
+    private final BackgroundLog log = new BackgroundLog();
     private final Shutdown shutdown = new Shutdown();
     private ConfigurableEnvironment environment = new StandardEnvironment();
 
@@ -40,7 +43,7 @@ public final class ServerLauncher {
         System.setProperty("io.netty.jfr.enabled", "false"); // it would load the flight recorder
         // With TLS 1.2, a client could otherwise make a request's thread do the work of a handshake.
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
-        shutdown.takeCharge();
+        shutdown.takeCharge(log);
         try {
             application(mainClass).run(settings);
         } catch (RuntimeException | Error failure) {
@@ -61,7 +64,9 @@ public final class ServerLauncher {
                 context -> context.getBeanFactory().registerSingleton("departure", shutdown),
                 new SettingsReader());
         if (!AotContext.isBeingDrawn()) {
-            application.addInitializers(context -> ApiAddress.refuseTakenPort(context.getEnvironment()));
+            application.addInitializers(
+                    context -> log.start((LoggerContext) LoggerFactory.getILoggerFactory()),
+                    context -> ApiAddress.refuseTakenPort(context.getEnvironment()));
         }
         return application;
     }
@@ -80,6 +85,7 @@ public final class ServerLauncher {
         if (shutdown.underWay()) {
             return; // The process was told to end while it started, so this is not a failure.
         }
+        log.close(); // so the reason comes last
         var refusal = new StartupFailures(environment).of(failure);
         if (refusal.isPresent()) {
             System.err.println("synod: " + refusal.get().sentence());

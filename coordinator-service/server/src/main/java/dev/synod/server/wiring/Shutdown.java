@@ -22,9 +22,9 @@ final class Shutdown {
     private final AtomicReference<ExitStatus> reason = new AtomicReference<>(ExitStatus.WISHED);
     private final AtomicReference<ConfigurableApplicationContext> instance = new AtomicReference<>();
 
-    /** Installs the shutdown hook. */
-    void takeCharge() {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "synod-departure"));
+    /** Installs the shutdown hook, which closes the log last. */
+    void takeCharge(BackgroundLog log) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(log), "synod-departure"));
     }
 
     /** Sets what to close. Before this call there is nothing to close. */
@@ -43,7 +43,7 @@ final class Shutdown {
         System.exit(exit.status());
     }
 
-    private void leave() {
+    private void leave(BackgroundLog log) {
         underWay.set(true);
         var closed = new CountDownLatch(1);
         Thread.ofPlatform().daemon().name("synod-closing").start(() -> {
@@ -62,6 +62,7 @@ final class Shutdown {
             // Nothing interrupts this thread. If something did, halting at once would be right.
             Thread.currentThread().interrupt();
         }
+        log.close();
         Runtime.getRuntime().halt(reason.get().status());
     }
 
