@@ -192,9 +192,9 @@ final class WriteFence {
         }
     }
 
-    /** Throws if another process has taken over. */
+    /** Throws if another process has taken over. One query needs no isolation, which a read takes three trips for. */
     boolean confirm() {
-        return database.read(() -> {
+        return database.write(() -> {
             checkOwner();
             return true;
         });

@@ -29,6 +29,19 @@ class FencingTest {
 
     private final Rows rows = Rows.inTheSharedDatabase();
 
+    /** The node checks before most of its messages. To change the isolation level takes three more round trips. */
+    @Test
+    void aCheckOfTheOwnerEndsWithItsCommit() {
+        try (var journal = rows.opened()) {
+            journal.checkOwnership();
+
+            assertThat(rows.postgres().ask("select query from pg_stat_activity where application_name like 'synod "
+                            + rows.cluster() + "/%'"))
+                    .contains("COMMIT")
+                    .noneMatch(query -> query.contains("ISOLATION"));
+        }
+    }
+
     @Test
     void aProcessThatWasSupersededNeverWritesAgain() {
         try (var first = rows.opened()) {
