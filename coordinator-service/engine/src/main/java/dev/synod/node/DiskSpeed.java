@@ -18,11 +18,18 @@ final class DiskSpeed {
     /** In nanoseconds. A shorter sync is not worth two changes of thread. */
     private static final long SHORT_SYNC = 750_000;
 
+    /** In nanoseconds. A disk that has paused for longer may soon do it again, even if most syncs are short. */
+    private static final long PAUSE = 15_000_000;
+
+    /** So many changes of thread cost far less than one pause. */
+    private static final int SYNCS_AFTER_A_PAUSE = 32;
+
     private final long patience;
     private final NodeCounters counters;
     private final LoopTimings longest;
     private int slowInARow;
     private int longInARow;
+    private int leftAfterPause;
     private long typical;
     private long last;
     private long sustained;
@@ -40,6 +47,7 @@ final class DiskSpeed {
         sustained = Math.min(last, took);
         last = took;
         longInARow = took > SHORT_SYNC ? Math.min(SYNCS_TO_REMEMBER, longInARow + 1) : 0;
+        leftAfterPause = took > PAUSE ? SYNCS_AFTER_A_PAUSE : Math.max(0, leftAfterPause - 1);
         slowInARow = isSlowSync(took) ? slowInARow + 1 : 0;
     }
 
@@ -50,10 +58,10 @@ final class DiskSpeed {
 
     /**
      * Whether the loop gains if another thread syncs. Not if some syncs are short: then the others only waited for a
-     * processor. And not if the loop would wait for the sync anyway, as it does for a slow one.
+     * processor, unless they were pauses. And not if the loop would wait for the sync anyway, as for a slow one.
      */
     boolean isWorthAThread() {
-        return longInARow == SYNCS_TO_REMEMBER && !isSlowSync(sustained);
+        return (longInARow == SYNCS_TO_REMEMBER || leftAfterPause > 0) && !isSlowSync(sustained);
     }
 
     /** One limit for the loop's waiting and for the hand-over: between two, a president would delay all for ever. */

@@ -141,12 +141,33 @@ class JournalWriterTest {
             syncTakes = sync % 5 == 0 ? MILLISECOND / 5 : 2 * MILLISECOND;
             syncOnce();
         }
+        assertThat(thread).isEmpty();
         syncTakes = PATIENCE / 2 + 1;
+        beginSyncInThread(); // the first one may have been a single pause
+        endSync();
         for (int sync = 1; sync <= 50; sync++) {
             syncOnce();
         }
 
         assertThat(thread).isEmpty();
+    }
+
+    @Test
+    void afterAPauseOfAFastDiskItsThreadSyncsForAWhile() {
+        syncTakes = 60 * MILLISECOND;
+        syncOnce();
+
+        syncTakes = MILLISECOND / 5;
+        int inThread = 0;
+        for (int sync = 1; sync <= 100; sync++) {
+            syncOnce();
+            if (!thread.isEmpty()) {
+                inThread++;
+                endSync();
+            }
+        }
+
+        assertThat(inThread).isEqualTo(32);
     }
 
     private void syncOnce() {
