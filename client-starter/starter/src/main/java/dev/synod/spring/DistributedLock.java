@@ -29,10 +29,14 @@ import org.springframework.core.annotation.AliasFor;
  * or emits to a sink, calls of those who waited for that can enter the lock beside it. So do that after the method has
  * returned.
  *
- * <p>A {@code Mono}, a {@code Flux}, a {@code Flow} or a suspending function shares its lock with such calls only if
- * they are part of its chain or coroutine, or of its caller's transaction. Blocking calls inside it have neither the
- * lock nor its fencing token once the work has changed threads. For {@link Fenced}, pass the {@link HeldLock} to
- * {@code CurrentLease.with}. The lock covers the code that produces elements, not the code that collects them.
+ * <p>That cannot happen if both methods return a {@code Mono}, a {@code Flux} or a {@code Flow}, or are suspending,
+ * outside a blocking transaction. These share a lock only through Reactor's context. So an inner call waits for the
+ * outer one behind whatever drops the context: {@code block()}, {@code subscribe()}, {@code toFuture()}, RxJava, or
+ * {@code @Cacheable} on a {@code Flux}.
+ *
+ * <p>Blocking calls in such a method have neither the lock nor its fencing token once the work has changed threads. For
+ * {@link Fenced}, pass the {@link HeldLock} to {@code CurrentLease.with}. The lock covers the code that produces
+ * elements, not the code that collects them.
  *
  * <p>In a transaction of the caller, call the method before you read or write the same data. The lock does not refresh
  * what the transaction has read before, such as a loaded JPA entity or any row in MySQL's REPEATABLE READ; only

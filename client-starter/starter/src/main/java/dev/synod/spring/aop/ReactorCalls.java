@@ -204,7 +204,7 @@ final class ReactorCalls {
 
         private Mono<Void> leave(Lease granted, WorkResult result) {
             Mono<Void> left = Mono.fromRunnable(() -> guard.leave(granted, result, transaction.end()));
-            return onItsThread(left, ReactorThreads.ENDING);
+            return onItsThread(left, ReactorThreads.RELEASING);
         }
     }
 

@@ -40,7 +40,7 @@ final class ReactorEvents {
 
     private static CompletableFuture<Void> begin(Runnable publish, ContextView context) {
         var registered = new CompletableFuture<Void>();
-        var running = registered.thenRunAsync(publish, ReactorThreads.ENDING::schedule);
+        var running = registered.thenRunAsync(publish, ReactorThreads.PUBLISHING::schedule);
         context.<InnerCommits>getOrEmpty(InnerCommits.class)
                 .ifPresent(commits -> commits.add(running.exceptionally(failure -> null)));
         registered.complete(null); // from now on, the leases around it wait for the event

@@ -12,7 +12,7 @@ import reactor.core.scheduler.Schedulers;
  */
 final class ReactorThreads {
 
-    /** How many platform threads each kind has at most. Further subscriptions wait for a thread first. */
+    /** How many platform threads wait or release at once. Further subscriptions wait for a thread first. */
     private static final int MOST = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
 
     private static final int IDLE_SECONDS = 60;
@@ -23,13 +23,16 @@ final class ReactorThreads {
     /** For subscriptions that wait for a lease. */
     static final Scheduler WAITING = create("synod-waits");
 
-    /** For events and releases. If waiters took all threads, the holder could not release the lock for them. */
-    static final Scheduler ENDING = create("synod-ends");
+    /** If waiters took all threads, the holder could not release the lock for them. */
+    static final Scheduler RELEASING = create("synod-releases");
+
+    /** Few, because the time limit of an event begins when it has a thread. Otherwise a burst would lose events. */
+    static final Scheduler PUBLISHING = platformThreads("synod-publishes", Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
 
     private ReactorThreads() {}
 
     private static Scheduler create(String name) {
-        return Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads(name) : platformThreads(name);
+        return Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads(name) : platformThreads(name, MOST);
     }
 
     private static Scheduler virtualThreads(String name) {
@@ -38,11 +41,11 @@ final class ReactorThreads {
     }
 
     /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
-    private static Scheduler platformThreads(String name) {
+    private static Scheduler platformThreads(String name, int most) {
         var threads = new CustomizableThreadFactory(name + "-");
         threads.setDaemon(true);
         var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
-                MOST, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
+                most, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
         scheduler.init();
         return scheduler;
     }

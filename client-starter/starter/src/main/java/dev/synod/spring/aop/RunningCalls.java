@@ -1,6 +1,7 @@
 package dev.synod.spring.aop;
 
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts calls, so that a shutdown can wait for the running ones. */
@@ -16,6 +17,18 @@ final class RunningCalls {
 
     void end() {
         ended.increment();
+    }
+
+    /** Returns an executor whose tasks count as calls while they run. */
+    Executor counting(Executor threads) {
+        return task -> threads.execute(() -> {
+            begin();
+            try {
+                task.run();
+            } finally {
+                end();
+            }
+        });
     }
 
     /** Call this instead of {@link #end} if the call may not run. */

@@ -40,7 +40,8 @@ sealed interface Schedule {
     /**
      * The firings of a cron expression. A call belongs to the newest firing at or before it. If the clock was set back,
      * a call may come a little before its firing: up to five seconds, and at most a quarter of the period, are
-     * accepted. But if the firing before it has had no call, a busy scheduler makes that call now.
+     * accepted. But if the firing before it has had no call, a busy scheduler makes that call now. That cannot be
+     * known of a process's first call.
      */
     final class Cron implements Schedule {
 

@@ -45,9 +45,10 @@ public final class SynodAdvisors {
     public SynodAdvisors(Ports ports, AnnotationTexts texts) {
         locks = SingletonSupplier.of(() -> TransactionalLocks.of(ports.locks().get()));
         registry = new ElectionRegistry(ports.elections());
+        var threads = running.counting(ports.threads()); // they also run what depends on a stage
         jobs = new OncePerClusterGuardFactory(
-                new ScheduledRunGuard.Context(ports.runs(), ports.clock(), running, ports.threads()), texts);
-        var context = new LockSource.Context(locks, running, texts, ports.threads());
+                new ScheduledRunGuard.Context(ports.runs(), ports.clock(), running, threads), texts);
+        var context = new LockSource.Context(locks, running, texts, threads);
         interceptors = Map.of(
                 LeaderOnly.class,
                 new GuardInterceptor(jobs.behind(new LeaderOnlyGuardFactory(registry, texts))),

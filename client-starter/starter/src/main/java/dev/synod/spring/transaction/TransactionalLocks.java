@@ -104,7 +104,10 @@ public final class TransactionalLocks implements Locks {
         }
         return isExclusive(granted.stream(), lock)
                 ? new LockUnavailableException(
-                        lock, wait, "another thread of this process has it, and only calls in one thread share a lock")
+                        lock,
+                        wait,
+                        "another thread of this process has it, and only calls in one thread or with one Reactor"
+                                + " context share a lock")
                 : new LockUnavailableException(lock, wait);
     }
 

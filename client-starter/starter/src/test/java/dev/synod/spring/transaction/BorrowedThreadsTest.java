@@ -6,6 +6,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.spring.DistributedLock;
+import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -82,13 +83,30 @@ class BorrowedThreadsTest {
         });
     }
 
+    @Test
+    void aShutdownWaitsForWhatDependsOnAStage() {
+        application().run(context -> {
+            var advice = context.getBean(SynodAdvisors.class);
+            var work = new CompletableFuture<String>();
+            var isOver = context.getBean(Shop.class).sellLater(work).thenApply(any -> advice.awaitCalls(Duration.ZERO));
+
+            new Thread(() -> work.complete("sold")).start();
+
+            assertThat(isOver).succeedsWithin(LONG_ENOUGH).isEqualTo(false);
+            assertThat(advice.awaitCalls(LONG_ENOUGH)).isTrue();
+        });
+    }
+
     private static void inShop(Consumer<Shop> test) {
-        new ApplicationContextRunner()
+        application().run(context -> test.accept(context.getBean(Shop.class)));
+    }
+
+    private static ApplicationContextRunner application() {
+        return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
                 .withBean(LocalLocks.class, LocalLocks::new)
                 .withBean(Shop.class)
-                .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
-                .run(context -> test.accept(context.getBean(Shop.class)));
+                .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1");
     }
 
     static class Shop {

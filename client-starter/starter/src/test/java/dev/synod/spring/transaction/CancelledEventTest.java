@@ -11,12 +11,16 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** A subscriber cancels while an event is on its way. The event of the lock's next holder must not overtake it. */
 @Timeout(60)
@@ -28,22 +32,42 @@ class CancelledEventTest {
 
     @Test
     void theLockIsHeldUntilTheEventIsPublished() {
+        withTill(till -> {
+            var subscription = till.sell().subscribe();
+            sent.acquire();
+
+            subscription.dispose();
+
+            assertThat(cluster.tryAcquire("till", Duration.ofMillis(200))).isEmpty();
+            answered.release();
+            assertThat(cluster.tryAcquire("till", Duration.ofSeconds(30))).isPresent();
+        });
+    }
+
+    /** Otherwise all would begin their time limits at once, and the last ones would be lost. */
+    @Test
+    void eventsOfABurstWaitForAFewThreads() {
+        int threads = Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE;
+        withTill(till -> {
+            var all = Flux.range(0, 2 * threads).flatMap(any -> till.count(), 2 * threads).then().toFuture();
+            sent.acquire(threads);
+
+            boolean hasSentMore = sent.tryAcquire(200, TimeUnit.MILLISECONDS);
+            answered.release(2 * threads);
+
+            assertThat(hasSentMore).isFalse();
+            assertThat(all).succeedsWithin(Duration.ofSeconds(30));
+        });
+    }
+
+    private void withTill(ThrowingConsumer<Till> test) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
                 .withBean(Locks.class, () -> TransactionalLocks.of(cluster))
                 .withBean(Events.class, SlowEvents::new)
                 .withBean(Till.class)
-                .run(context -> {
-                    var subscription = context.getBean(Till.class).sell().subscribe();
-                    sent.acquire();
-
-                    subscription.dispose();
-
-                    assertThat(cluster.tryAcquire("till", Duration.ofMillis(200))).isEmpty();
-                    answered.release();
-                    assertThat(cluster.tryAcquire("till", Duration.ofSeconds(30))).isPresent();
-                });
+                .run(context -> test.accept(context.getBean(Till.class)));
     }
 
     private final class SlowEvents implements Events {
@@ -63,6 +87,11 @@ class CancelledEventTest {
     }
 
     static class Till {
+
+        @CausalEvent(topic = "visits")
+        public Mono<String> count() {
+            return Mono.just("counted");
+        }
 
         @DistributedLock("till")
         @CausalEvent(topic = "sales")
