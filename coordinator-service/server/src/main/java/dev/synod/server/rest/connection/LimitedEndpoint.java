@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SecureNioChannel;
@@ -37,6 +38,11 @@ final class LimitedEndpoint extends NioEndpoint {
     private record Idle(SocketWrapperBase<NioChannel> socket, Object network, long closesAt) {}
 
     private record Ranked(Idle idle, int rank) {}
+
+    @Override
+    public void setExecutor(Executor threads) {
+        super.setExecutor(new FairExecutor(threads));
+    }
 
     @Override
     protected boolean setSocketOptions(SocketChannel socket) {

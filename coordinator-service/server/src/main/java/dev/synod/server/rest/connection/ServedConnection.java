@@ -71,8 +71,8 @@ final class ServedConnection implements ClientConnection {
     }
 
     /**
-     * Called between two requests of a connection. Nothing interrupts a virtual thread that always has something to
-     * read. So a few clients that send many requests at once would have all processors for themselves.
+     * Called between two requests. Nothing interrupts a virtual thread that always has something to read.
+     * So a few clients that send many requests at once would have all processors for themselves.
      *
      * <p>{@link Thread#yield} is not enough: the threads that yield then take turns, and new ones still wait.
      */

@@ -1,0 +1,80 @@
+package dev.synod.server.rest.connection;
+
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Starts the virtual threads of requests so that they cannot keep woken threads from running.
+ *
+ * <p>The JDK's scheduler has several queues, and stays with one until that is empty. New requests are in one of them,
+ * threads that the node or a timer has woken in others. A few busy clients can keep the first from ever being empty.
+ * Then no keep-alive, lock or event is answered. So new requests wait here from time to time, until it was empty.
+ */
+final class FairExecutor implements Executor {
+    /** How long new threads may follow each other without a pause. A pause can leave a processor idle for 0.2 ms. */
+    private static final long BACKLOG_NANOS = Duration.ofMillis(20).toNanos();
+
+    private final Executor threads;
+    private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isPausing = new AtomicBoolean();
+
+    /** The threads that were started and have not begun to run. */
+    private final AtomicInteger backlog = new AtomicInteger();
+
+    /** Whether each task that has ended since {@link #backlogSince} left a backlog. */
+    private volatile boolean hadBacklog;
+
+    private volatile long backlogSince;
+
+    /** @param threads starts a virtual thread for each task */
+    FairExecutor(Executor threads) {
+        this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        held.add(task);
+        startHeld();
+    }
+
+    private void startHeld() {
+        while (!isPausing.get() && held.poll() instanceof Runnable task) {
+            threads.execute(() -> {
+                backlog.decrementAndGet();
+                task.run();
+                ended();
+            });
+            backlog.incrementAndGet(); // not before: if no thread could be started, a pause would never end
+        }
+    }
+
+    private void ended() {
+        if (backlog.get() <= 0) {
+            hadBacklog = false;
+        } else if (!hadBacklog) {
+            backlogSince = System.nanoTime();
+            hadBacklog = true;
+        } else if (System.nanoTime() - backlogSince > BACKLOG_NANOS && isPausing.compareAndSet(false, true)) {
+            pause();
+        }
+    }
+
+    private void pause() {
+        try {
+            boolean wasEmpty;
+            do {
+                wasEmpty = backlog.get() <= 0;
+                var _ = Thread.interrupted(); // that was meant for the request, and would prevent the wait
+                ServedConnection.letOthersRun();
+            } while (!wasEmpty);
+        } finally {
+            hadBacklog = false;
+            isPausing.set(false);
+            startHeld();
+        }
+    }
+}
