@@ -57,6 +57,14 @@ public final class CausalContextHolder {
         }
     }
 
+    /** As {@link #with}, for work without a result. */
+    public static void runWith(CausalContext context, Runnable work) {
+        with(context, () -> {
+            work.run();
+            return context;
+        });
+    }
+
     /**
      * Sends a request. If Synod rejects the thread's context, clears the context and sends the request once more: the
      * context came from a process that uses another cluster, or from before this cluster was set up again.

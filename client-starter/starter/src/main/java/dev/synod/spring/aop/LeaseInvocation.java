@@ -128,10 +128,7 @@ record LeaseInvocation(
             }
             var known = CausalContextHolder.current();
             try {
-                source.threads().execute(() -> CausalContextHolder.with(known, () -> {
-                    task.run();
-                    return known;
-                }));
+                source.threads().execute(() -> CausalContextHolder.runWith(known, task));
             } catch (RejectedExecutionException shutDown) {
                 task.run();
             }

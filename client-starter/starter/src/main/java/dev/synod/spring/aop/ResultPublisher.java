@@ -113,10 +113,8 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
                 LOG.error("the event {} is not published: {}", this, e.getMessage());
                 throw e;
             }
-            return () -> CausalContextHolder.with(known.merge(CausalContextHolder.current()), () -> {
-                publication.ifPresent(this::publishAfterCommit);
-                return known;
-            });
+            return () -> CausalContextHolder.runWith(
+                    known.merge(CausalContextHolder.current()), () -> publication.ifPresent(this::publishAfterCommit));
         }
     }
 }

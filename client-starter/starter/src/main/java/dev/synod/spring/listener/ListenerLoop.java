@@ -86,10 +86,9 @@ final class ListenerLoop {
     private void attempt() {
         try {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
-            CausalContextHolder.with(CausalContext.EMPTY, () -> {
+            CausalContextHolder.runWith(CausalContext.EMPTY, () -> {
                 read();
                 dependencies.cursor().flush(reader);
-                return true;
             });
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
             position = OptionalLong.empty();
@@ -105,10 +104,7 @@ final class ListenerLoop {
     /** So that a successor does not repeat the events before the failed one. */
     private void flushAfterFailure() {
         try {
-            CausalContextHolder.with(CausalContext.EMPTY, () -> {
-                dependencies.cursor().flush(reader);
-                return true;
-            });
+            CausalContextHolder.runWith(CausalContext.EMPTY, () -> dependencies.cursor().flush(reader));
         } catch (RuntimeException | Error failedToo) {
             LOG.debug("listener {} cannot move its cursor", listener.name(), failedToo);
         }
@@ -164,9 +160,8 @@ final class ListenerLoop {
     /** Calls the method with the event's causal context, so that its own events and requests come after the event. */
     private void call(Event event) {
         try {
-            CausalContextHolder.with(event.stamp().context(), () -> {
+            CausalContextHolder.runWith(event.stamp().context(), () -> {
                 dependencies.deliveries().deliver(reader, event, () -> listener.method().call(event, lead));
-                return true;
             });
         } finally {
             Thread.interrupted(); // if the method left the flag set, the next wait would end this loop
