@@ -24,6 +24,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
@@ -77,9 +78,7 @@ final class CallerAuthentication implements AuthenticationManager {
     private Optional<Proofs> bearingAtOnce(String secret) {
         var hash = TokenHash.shown(secret);
         return isJwt(secret)
-                ? verified.find(hash, Instant.now())
-                        .map(token -> bearing(hash, Optional.of(token)))
-                        .filter(proofs -> proofs.isValid().test(Instant.now()))
+                ? verified.find(hash, Instant.now()).map(token -> bearing(hash, Optional.of(token)))
                 : Optional.of(bearing(hash, Optional.empty()));
     }
 
@@ -145,8 +144,8 @@ final class CallerAuthentication implements AuthenticationManager {
 
     private Proofs bearing(String secret) {
         var hash = TokenHash.shown(secret);
-        var token = decoder.filter(issuer -> isJwt(secret)).flatMap(issuer -> verify(issuer, secret)).map(Claims::of);
-        token.ifPresent(claims -> verified.add(hash, claims, Instant.now()));
+        var token = decoder.filter(issuer -> isJwt(secret))
+                .flatMap(issuer -> verified.verify(hash, Instant.now(), () -> verify(issuer, secret).map(Claims::of)));
         return bearing(hash, token);
     }
 
@@ -157,8 +156,7 @@ final class CallerAuthentication implements AuthenticationManager {
     private static Proofs bearing(TokenHash hash, Optional<Claims> token) {
         List<Credential> proofs = new ArrayList<>(List.of(new Credential.Bearing(hash)));
         token.flatMap(Claims::subject).map(Credential.Jwt::new).ifPresent(proofs::add);
-        var expires = token.flatMap(Claims::expires);
-        return new Proofs(proofs, now -> expires.map(now::isBefore).orElse(true));
+        return new Proofs(proofs, now -> token.map(claims -> claims.isValid(now)).orElse(true));
     }
 
     private Proofs presenting(List<X509Certificate> chain) {
@@ -173,7 +171,7 @@ final class CallerAuthentication implements AuthenticationManager {
             return Optional.of(decoder.decode(token));
         } catch (BadJwtException forged) {
             return Optional.empty();
-        } catch (JwtException noKeys) {
+        } catch (JwtException | JwtDecoderInitializationException noKeys) {
             // The exception's message may contain the token. The message of its cause only says what cannot be reached.
             LOG.warn("cannot fetch the keys that verify JWTs: {}", String.valueOf(noKeys.getCause()));
             throw new IssuerUnavailableException();

@@ -4,14 +4,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/** Remembers for a short time which JWTs had a right signature. Checking one takes as long as a whole request. */
+/**
+ * Remembers which JWTs had a right signature. Checking one takes as long as a whole request, and needs its issuer from
+ * time to time. An outage of the issuer must not end the sessions of all its callers.
+ */
 final class VerifiedJwts {
 
     /** An issuer may withdraw a key, so each JWT is checked again after this time. */
     private static final Duration KEPT_FOR = Duration.ofSeconds(30);
+
+    /** If its issuer cannot say, a JWT counts so long after its last successful check. */
+    private static final Duration KEPT_IN_OUTAGE = Duration.ofMinutes(15);
+
+    /** How long the caller of a known JWT waits for the issuer. Keep-alives have little more time. */
+    private static final Duration ISSUER_TIME = Duration.ofMillis(500);
 
     static final int MOST = 4_096;
 
@@ -21,23 +33,73 @@ final class VerifiedJwts {
         static Claims of(Jwt token) {
             return new Claims(Optional.ofNullable(token.getSubject()), Optional.ofNullable(token.getExpiresAt()));
         }
+
+        boolean isValid(Instant now) {
+            return expires.map(now::isBefore).orElse(true);
+        }
     }
 
-    private record Verified(Claims claims, Instant at) {}
+    /** @param verdict that of the issuer, or the earlier one if the issuer fails or is late */
+    private record Recheck(Instant at, CompletableFuture<Optional<Claims>> verdict) {}
+
+    private static final class Verified {
+        private final Claims claims;
+        private final Instant at;
+        private Optional<Recheck> recheck = Optional.empty();
+
+        Verified(Claims claims, Instant at) {
+            this.claims = claims;
+            this.at = at;
+        }
+
+        /** All requests with this JWT share one check. If it fails, the next one comes at the usual time. */
+        synchronized CompletableFuture<Optional<Claims>> checkAgain(Instant now, Supplier<Optional<Claims>> check) {
+            if (recheck.filter(last -> isWithin(KEPT_FOR, last.at(), now)).isEmpty()) {
+                var verdict = CompletableFuture.supplyAsync(check, Thread::startVirtualThread)
+                        .orTimeout(ISSUER_TIME.toMillis(), TimeUnit.MILLISECONDS)
+                        .exceptionally(unavailable -> Optional.of(claims));
+                recheck = Optional.of(new Recheck(now, verdict));
+            }
+            return recheck.orElseThrow().verdict();
+        }
+    }
 
     private final Map<TokenHash, Verified> tokens = new ConcurrentHashMap<>();
 
-    void add(TokenHash hash, Claims claims, Instant now) {
+    /**
+     * Returns the claims of a JWT; empty if its issuer refuses it.
+     *
+     * @param issuer checks the JWT, and may block. This throws its exceptions, unless the JWT is known
+     */
+    Optional<Claims> verify(TokenHash hash, Instant now, Supplier<Optional<Claims>> issuer) {
+        Supplier<Optional<Claims>> check = () -> {
+            var verdict = issuer.get();
+            verdict.ifPresentOrElse(claims -> add(hash, claims, now), () -> tokens.remove(hash));
+            return verdict;
+        };
+        return find(hash, now).or(() -> find(hash, now, KEPT_IN_OUTAGE)
+                .map(known -> known.checkAgain(now, check).join())
+                .orElseGet(check));
+    }
+
+    private void add(TokenHash hash, Claims claims, Instant now) {
         if (tokens.size() >= MOST) {
             tokens.clear();
         }
         tokens.put(hash, new Verified(claims, now));
     }
 
-    /** Empty unless the JWT with this hash was verified lately. It may have expired since. */
+    /** Empty unless the JWT with this hash was verified lately, and has not expired. Never blocks. */
     Optional<Claims> find(TokenHash hash, Instant now) {
+        return find(hash, now, KEPT_FOR).map(token -> token.claims);
+    }
+
+    private Optional<Verified> find(TokenHash hash, Instant now, Duration age) {
         return Optional.ofNullable(tokens.get(hash))
-                .filter(token -> !now.isBefore(token.at()) && now.isBefore(token.at().plus(KEPT_FOR)))
-                .map(Verified::claims);
+                .filter(token -> isWithin(age, token.at, now) && token.claims.isValid(now));
+    }
+
+    private static boolean isWithin(Duration time, Instant since, Instant now) {
+        return !now.isBefore(since) && now.isBefore(since.plus(time));
     }
 }

@@ -1,12 +1,17 @@
 package dev.synod.server.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.server.security.VerifiedJwts.Claims;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class VerifiedJwtsTest {
 
@@ -14,11 +19,11 @@ class VerifiedJwtsTest {
     private static final Claims CLAIMS = new Claims(Optional.of("shop"), Optional.empty());
 
     private final VerifiedJwts verified = new VerifiedJwts();
+    private final TokenHash hash = TokenHash.shown("a.b.c");
 
     @Test
     void forgetsAJwtAfterHalfAMinuteOrIfTheClockIsSetBack() {
-        var hash = TokenHash.shown("a.b.c");
-        verified.add(hash, CLAIMS, NOW);
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
 
         assertThat(verified.find(hash, NOW.plusSeconds(29))).contains(CLAIMS);
         assertThat(verified.find(hash, NOW.plusSeconds(30))).isEmpty();
@@ -29,9 +34,55 @@ class VerifiedJwtsTest {
     @Test
     void keepsOnlySoMany() {
         var hashes = IntStream.range(0, 2 * VerifiedJwts.MOST).mapToObj(i -> TokenHash.shown("a.b." + i)).toList();
-        hashes.forEach(hash -> verified.add(hash, CLAIMS, NOW));
+        hashes.forEach(each -> verified.verify(each, NOW, () -> Optional.of(CLAIMS)));
 
-        assertThat(hashes.stream().filter(hash -> verified.find(hash, NOW).isPresent()).count())
+        assertThat(hashes.stream().filter(each -> verified.find(each, NOW).isPresent()).count())
                 .isBetween(1L, (long) VerifiedJwts.MOST);
+    }
+
+    @Test
+    void aKnownJwtCountsForAQuarterOfAnHourWhileItsIssuerIsDown() {
+        isUnavailableAt(0);
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+
+        assertThat(verified.verify(hash, NOW.plusSeconds(31), VerifiedJwtsTest::down)).contains(CLAIMS);
+        assertThat(verified.verify(hash, NOW.plusSeconds(899), VerifiedJwtsTest::down)).contains(CLAIMS);
+        isUnavailableAt(900);
+    }
+
+    @Test
+    void anOutageDoesNotProlongAJwt() {
+        verified.verify(hash, NOW, () -> Optional.of(new Claims(CLAIMS.subject(), Optional.of(NOW.plusSeconds(60)))));
+
+        isUnavailableAt(60);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void callersDoNotWaitForAnIssuerThatHangsButItsLateRefusalCounts() throws InterruptedException {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var verdict = new CompletableFuture<Optional<Claims>>();
+        var asking = new LinkedBlockingQueue<Thread>();
+        Supplier<Optional<Claims>> hanging = () -> {
+            asking.add(Thread.currentThread());
+            return verdict.join();
+        };
+
+        assertThat(verified.verify(hash, NOW.plusSeconds(31), hanging)).contains(CLAIMS);
+        assertThat(verified.verify(hash, NOW.plusSeconds(32), hanging)).contains(CLAIMS);
+        verdict.complete(Optional.empty());
+        asking.take().join();
+
+        assertThat(asking).as("further checks").isEmpty();
+        isUnavailableAt(33);
+    }
+
+    private void isUnavailableAt(int second) {
+        assertThatThrownBy(() -> verified.verify(hash, NOW.plusSeconds(second), VerifiedJwtsTest::down))
+                .isInstanceOf(IssuerUnavailableException.class);
+    }
+
+    private static Optional<Claims> down() {
+        throw new IssuerUnavailableException();
     }
 }
