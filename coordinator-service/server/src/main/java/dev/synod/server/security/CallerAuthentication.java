@@ -64,12 +64,7 @@ final class CallerAuthentication implements AuthenticationManager {
         };
     }
 
-    /** Reads the callers file again, if that is due. */
-    void refresh() {
-        file.callers();
-    }
-
-    /** Empty if the token is not valid, or if only the callers file or an issuer can tell. Waits for neither. */
+    /** Empty if the token is not valid, or if only an issuer can tell. Never blocks. */
     Optional<Authentication> authenticateAtOnce(String secret) {
         return bearingAtOnce(secret).flatMap(this::knownAtOnce);
     }
@@ -87,26 +82,10 @@ final class CallerAuthentication implements AuthenticationManager {
         return knownAtOnce(presenting(chain));
     }
 
-    /** Whether the token was a caller's when the file was read last. That is enough for a place, but for no right. */
-    boolean wasKnown(String secret) {
-        return bearingAtOnce(secret).filter(this::wasKnown).isPresent();
-    }
-
-    /** The same for a certificate that a handshake has accepted. */
-    boolean wasKnown(List<X509Certificate> chain) {
-        return wasKnown(presenting(chain));
-    }
-
-    private boolean wasKnown(Proofs proofs) {
-        return file.lastRead().authenticate(proofs.credentials(), Instant.now()) instanceof CallerLookup.Known;
-    }
-
     private Optional<Authentication> knownAtOnce(Proofs proofs) {
-        return file.recent()
-                .map(callers -> callers.authenticate(proofs.credentials(), Instant.now()))
-                .flatMap(found -> found instanceof CallerLookup.Known known
-                        ? Optional.of(authenticated(known.caller(), proofs))
-                        : Optional.empty());
+        return file.callers().authenticate(proofs.credentials(), Instant.now()) instanceof CallerLookup.Known known
+                ? Optional.of(authenticated(known.caller(), proofs))
+                : Optional.empty();
     }
 
     private Authentication authenticated(Caller caller, Proofs proofs) {

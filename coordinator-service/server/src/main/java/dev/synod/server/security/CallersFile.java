@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,13 +20,14 @@ import org.slf4j.LoggerFactory;
  * The callers file, which says who may do what. It is reloaded when it changes. A wrong new version is logged once, and
  * the old callers stay valid.
  *
- * <p>Requests trigger a check, at most once per second. It compares the content, not the time, because the path may be
- * a link into a mounted secret that Kubernetes replaces.
+ * <p>A thread of its own reads it twice a second, so no request waits for the disk. It compares the content, not the
+ * time, because the path may be a link into a mounted secret that Kubernetes replaces.
  */
-public final class CallersFile implements ProblemService.Source {
+public final class CallersFile implements ProblemService.Source, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallersFile.class);
-    private static final long LOOK_EVERY = Duration.ofSeconds(1).toNanos();
+    private static final long LOOK_EVERY = Duration.ofMillis(500).toNanos();
+    private static final long HANGS_AFTER = Duration.ofSeconds(5).toNanos();
 
     private static final Item UNUSABLE = new Item(
             "callers-file-unusable",
@@ -34,8 +37,17 @@ public final class CallersFile implements ProblemService.Source {
             Optional.of("Correct the file. The instance's log says what is wrong."),
             Optional.empty());
 
+    private static final Item HANGING = new Item(
+            "callers-file-unusable",
+            Severity.error,
+            "The file in synod.security.callers has not been read for seconds. All earlier callers are still valid.",
+            Optional.of("Check the volume that has the file."),
+            Optional.empty());
+
     private final Path path;
-    private final AtomicLong lastLook = new AtomicLong(System.nanoTime());
+    private final ScheduledExecutorService reader =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("synod-callers").factory());
+    private volatile long lastLook = System.nanoTime();
     private volatile Seen seen;
     private volatile boolean isUnusable;
 
@@ -54,14 +66,16 @@ public final class CallersFile implements ProblemService.Source {
     }
 
     /**
-     * Reads the file for the first time.
+     * Reads the file for the first time, and again and again until {@link #close}.
      *
      * @throws InvalidCallersException if it cannot be used
      */
     public static CallersFile open(Path path) {
         try {
             byte[] content = Files.readAllBytes(path);
-            return new CallersFile(path, new Seen(Optional.of(content), CallersReader.read(content)));
+            var file = new CallersFile(path, new Seen(Optional.of(content), CallersReader.read(content)));
+            var _ = file.reader.scheduleWithFixedDelay(file::look, LOOK_EVERY, LOOK_EVERY, TimeUnit.NANOSECONDS);
+            return file;
         } catch (IOException unreadable) {
             throw new InvalidCallersException(
                     "synod.security.callers is " + path + ", which cannot be read (" + unreadable
@@ -71,30 +85,16 @@ public final class CallersFile implements ProblemService.Source {
         }
     }
 
-    /** The callers that are valid now. */
+    /** The callers that are valid now. Never blocks. */
     public Callers callers() {
-        long last = lastLook.get();
-        long now = System.nanoTime();
-        if (now - last >= LOOK_EVERY && lastLook.compareAndSet(last, now)) {
-            look();
-        }
         return seen.callers();
     }
 
-    /** The same without reading the file; empty if that is due. */
-    Optional<Callers> recent() {
-        return System.nanoTime() - lastLook.get() < LOOK_EVERY ? Optional.of(seen.callers()) : Optional.empty();
-    }
-
-    /** The callers as they were read last, also if the file may have changed since. */
-    Callers lastRead() {
-        return seen.callers();
-    }
-
-    /** Reloads the file if it has changed. Only one thread does this; the others use the present callers. */
-    void look() {
+    /** Reloads the file if it has changed. */
+    synchronized void look() {
         Seen before = seen;
         Optional<byte[]> content = content();
+        lastLook = System.nanoTime();
         if (before.isOf(content)) {
             return;
         }
@@ -115,7 +115,15 @@ public final class CallersFile implements ProblemService.Source {
     /** The reason is only in the log: it may quote the file. */
     @Override
     public List<Item> problems() {
+        if (System.nanoTime() - lastLook > HANGS_AFTER) {
+            return List.of(HANGING);
+        }
         return isUnusable ? List.of(UNUSABLE) : List.of();
+    }
+
+    @Override
+    public void close() {
+        reader.shutdown();
     }
 
     private Optional<byte[]> content() {

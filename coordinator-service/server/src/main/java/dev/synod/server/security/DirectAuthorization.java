@@ -44,11 +44,6 @@ public final class DirectAuthorization implements DirectFilter {
     }
 
     @Override
-    public void refresh() {
-        callers.refresh();
-    }
-
-    @Override
     public boolean accepts(HttpServletRequest request) {
         try {
             var known = authenticate(request);
@@ -59,15 +54,10 @@ public final class DirectAuthorization implements DirectFilter {
         }
     }
 
-    /** Whether a request seems to come from a known caller. It never blocks, and authenticates nobody. */
+    /** Whether a request comes from a known caller. It never blocks, and does not change the request. */
     public boolean isKnown(HttpServletRequest request) {
         try {
-            var token = tokens.resolve(request);
-            if (token != null) {
-                return callers.wasKnown(token);
-            }
-            return request.getAttribute(SSLSupport.CERTIFICATE_KEY) instanceof X509Certificate[] chain
-                    && callers.wasKnown(List.of(chain));
+            return authenticate(request).isPresent();
         } catch (AuthenticationException refused) {
             return false;
         }

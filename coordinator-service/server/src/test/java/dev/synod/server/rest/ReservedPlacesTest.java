@@ -4,11 +4,8 @@ import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.rest.connection.TakenPlaces;
-import dev.synod.server.security.CallersFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +14,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** The last places of a busy instance are for known callers, whatever a stranger writes into its first line. */
 @RestDoorTest
@@ -35,9 +31,6 @@ class ReservedPlacesTest {
 
     @Autowired
     private WebServerApplicationContext server;
-
-    @Autowired
-    private CallersFile callers;
 
     @DynamicPropertySource
     static void callers(DynamicPropertyRegistry registry) {
@@ -65,13 +58,10 @@ class ReservedPlacesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {TOKEN, TOKEN + UNUSUAL})
-    void aKnownCallerGetsOneAlsoIfTheCallersFileMustBeReadAgain(String headers) throws IOException {
+    void aKnownCallerGetsOne(String headers) throws IOException {
         var session = ask("POST /v1/sessions", TOKEN, "{\"process\":\"shop\",\"ttl\":\"5m\"}")
                 .replaceAll("(?s).*\"id\":\"([^\"]+)\".*", "$1");
         try (var _ = TakenPlaces.exceptTheReserved(server)) {
-            var longAgo = new AtomicLong(System.nanoTime() - Duration.ofMinutes(1).toNanos());
-            ReflectionTestUtils.setField(callers, "lastLook", longAgo);
-
             assertThat(ask("POST /v1/sessions/" + session + "/keep-alive", headers, "")).startsWith("HTTP/1.1 200");
             assertThat(ask("GET /v1/cluster", headers, "")).startsWith("HTTP/1.1 200");
         }

@@ -7,10 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,18 @@ class CallersFileTest {
 
     @TempDir
     private Path directory;
+
+    private final List<CallersFile> opened = new ArrayList<>();
+
+    private CallersFile open(Path path) {
+        opened.add(CallersFile.open(path));
+        return opened.getLast();
+    }
+
+    @AfterEach
+    void close() {
+        opened.forEach(CallersFile::close);
+    }
 
     private static String entry(String name, String secret) {
         return new NewCaller(name, List.of("locks:*:" + name + ".*"), Optional.empty()).entry(secret);
@@ -47,7 +63,7 @@ class CallersFileTest {
     @Test
     void aChangedFileCountsAndABrokenOneDoesNot() throws IOException {
         var path = write("callers.yaml", entry("a", "one"));
-        var file = CallersFile.open(path);
+        var file = open(path);
         assertThat(recognized(file, "one")).isInstanceOf(CallerLookup.Known.class);
         assertThat(recognized(file, "two")).isInstanceOf(CallerLookup.Unknown.class);
 
@@ -69,7 +85,7 @@ class CallersFileTest {
     /** An operator who has removed a caller must learn that its token still works. */
     @Test
     void aBrokenFileIsAProblemUntilItIsMended() throws IOException {
-        var file = CallersFile.open(write("callers.yaml", entry("a", "one")));
+        var file = open(write("callers.yaml", entry("a", "one")));
         assertThat(file.problems()).isEmpty();
 
         write("callers.yaml", "  - nmae: a\n");
@@ -81,11 +97,30 @@ class CallersFileTest {
         assertThat(file.problems()).isEmpty();
     }
 
+    /** Reading a pipe takes until somebody writes to it. */
+    @Test
+    void aFileThatHangsIsAProblemAndDelaysNobody() throws Exception {
+        var path = write("callers.yaml", entry("a", "one"));
+        var file = open(path);
+        var pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        Files.move(pipe, path, StandardCopyOption.ATOMIC_MOVE);
+
+        Awaitility.await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+            assertThat(recognized(file, "one")).isInstanceOf(CallerLookup.Known.class);
+            assertThat(file.problems()).singleElement().asString().contains("Check the volume");
+        });
+
+        file.close();
+        write("callers.yaml", entry("a", "two"));
+        await(file, "two", CallerLookup.Known.class);
+    }
+
     /** {@code synod token … >> callers.yaml}, when there is no such file yet. */
     @Test
     void theOutputOfSynodTokenIsACompleteFile() throws IOException {
         var path = Files.writeString(directory.resolve("new.yaml"), entry("a", "one") + entry("b", "two"));
-        var file = CallersFile.open(path);
+        var file = open(path);
 
         assertThat(recognized(file, "one")).isInstanceOf(CallerLookup.Known.class);
         assertThat(recognized(file, "two")).isInstanceOf(CallerLookup.Known.class);
@@ -99,7 +134,7 @@ class CallersFileTest {
             write(version + "/callers.yaml", entry("a", "secret-" + version));
         }
         var data = Files.createSymbolicLink(directory.resolve("..data"), Path.of("v1"));
-        var file = CallersFile.open(
+        var file = open(
                 Files.createSymbolicLink(directory.resolve("callers.yaml"), Path.of("..data/callers.yaml")));
         assertThat(recognized(file, "secret-v1")).isInstanceOf(CallerLookup.Known.class);
 
@@ -113,7 +148,7 @@ class CallersFileTest {
     @Test
     void aCallerMayHaveANewTokenBesideTheOldUntilThatExpires() throws IOException {
         var old = new NewCaller("a", List.of("*:*:*"), Optional.of(NOW)).entry("old");
-        var file = CallersFile.open(write("callers.yaml", old, entry("a", "new")));
+        var file = open(write("callers.yaml", old, entry("a", "new")));
 
         assertThat(recognized(file, "old")).isEqualTo(new CallerLookup.Expired());
         assertThat(file.callers()
@@ -149,7 +184,7 @@ class CallersFileTest {
         var path = directory.resolve("callers.yaml");
         Files.writeString(path, "callers: [" + entry.replace("LEAK", leak) + "]\n");
 
-        assertThatThrownBy(() -> CallersFile.open(path))
+        assertThatThrownBy(() -> open(path))
                 .isInstanceOf(InvalidCallersException.class)
                 .hasMessageStartingWith("synod.security.callers is " + path + ", but ")
                 .hasMessageContaining(sentence)

@@ -9,12 +9,9 @@ import org.springframework.web.method.HandlerMethod;
  * Does the work of a servlet filter for {@link DirectRequests}. It refuses nothing itself: a request that it does not
  * accept is left to Tomcat, and so to the servlet filter.
  *
- * <p>An event loop may call all methods but {@link #refresh}, so they must not block.
+ * <p>An event loop may call all methods, so they must not block.
  */
 public interface DirectFilter {
-
-    /** Reads what {@link #accepts} needs from files. */
-    default void refresh() {}
 
     /** Whether the request may pass, by its header. Its body has not been parsed yet. */
     boolean accepts(HttpServletRequest request);

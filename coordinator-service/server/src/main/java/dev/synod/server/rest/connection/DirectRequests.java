@@ -84,13 +84,12 @@ public final class DirectRequests {
     /** A request, its endpoint, and the arguments with which to call it. */
     record Call(DirectRequest request, Endpoint endpoint, List<@Nullable Object> arguments) {}
 
-    /** Empty if only Tomcat can answer the request. Nothing is done yet. It may read a file. */
+    /** Empty if only Tomcat can answer the request. Nothing is done yet. */
     Optional<Call> read(DirectRequest request) {
-        filters.forEach(DirectFilter::refresh);
         return read(request, endpoint -> true);
     }
 
-    /** As {@link #read}, but never blocks; also empty if an event loop cannot answer the request. */
+    /** As {@link #read}, but also empty if an event loop cannot answer the request. */
     Optional<Call> readDeferred(DirectRequest request) {
         return read(request, endpoint -> isDeferred(request, endpoint));
     }
