@@ -85,15 +85,16 @@ public final class ServerLauncher {
         if (shutdown.underWay()) {
             return; // The process was told to end while it started, so this is not a failure.
         }
-        log.close(); // so the reason comes last
         var refusal = new StartupFailures(environment).of(failure);
-        if (refusal.isPresent()) {
-            System.err.println("synod: " + refusal.get().sentence());
-            shutdown.because(refusal.get().exit());
-        } else {
-            System.err.println("synod: the start failed because of an unexpected error:");
-            failure.printStackTrace();
-            shutdown.because(ExitStatus.BROKEN);
-        }
+        Shutdown.printLast(() -> {
+            log.close(); // so the reason comes last
+            if (refusal.isPresent()) {
+                System.err.println("synod: " + refusal.get().sentence());
+            } else {
+                System.err.println("synod: the start failed because of an unexpected error:");
+                failure.printStackTrace();
+            }
+        });
+        shutdown.because(refusal.map(known -> known.exit()).orElse(ExitStatus.BROKEN));
     }
 }

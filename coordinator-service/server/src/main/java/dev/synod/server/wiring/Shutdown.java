@@ -1,8 +1,6 @@
 package dev.synod.server.wiring;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,6 +15,9 @@ final class Shutdown {
 
     /** Longer than hand-over, draining and closing together, which have their own limits. */
     private static final Duration BOUND = Duration.ofSeconds(20);
+
+    /** The time for the last lines. If nobody reads them, writing never ends. */
+    private static final Duration LAST_LINES = Duration.ofSeconds(3);
 
     private final AtomicBoolean underWay = new AtomicBoolean();
     private final AtomicReference<ExitStatus> reason = new AtomicReference<>(ExitStatus.WISHED);
@@ -45,25 +46,31 @@ final class Shutdown {
 
     private void leave(BackgroundLog log) {
         underWay.set(true);
-        var closed = new CountDownLatch(1);
-        Thread.ofPlatform().daemon().name("synod-closing").start(() -> {
-            try {
-                close();
-            } finally {
-                closed.countDown();
-            }
-        });
-        try {
-            if (!closed.await(BOUND.toMillis(), TimeUnit.MILLISECONDS)) {
+        boolean isClosed = runFor(BOUND, this::close);
+        printLast(() -> {
+            log.close();
+            if (!isClosed) {
                 System.err.println(
                         "synod: closing took longer than " + BOUND.toSeconds() + " s, so the process ends now");
             }
+        });
+        Runtime.getRuntime().halt(reason.get().status());
+    }
+
+    /** Prints the last lines of the process, but waits only a few seconds for their reader. */
+    static void printLast(Runnable lines) {
+        var _ = runFor(LAST_LINES, lines);
+    }
+
+    /** Returns whether the work has ended in time. */
+    private static boolean runFor(Duration time, Runnable work) {
+        try {
+            return Thread.ofPlatform().daemon().name("synod-closing").start(work).join(time);
         } catch (InterruptedException e) {
             // Nothing interrupts this thread. If something did, halting at once would be right.
             Thread.currentThread().interrupt();
+            return false;
         }
-        log.close();
-        Runtime.getRuntime().halt(reason.get().status());
     }
 
     private void close() {
