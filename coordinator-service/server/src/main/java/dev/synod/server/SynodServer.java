@@ -2,6 +2,7 @@ package dev.synod.server;
 
 import dev.synod.server.cli.SynodCli;
 import dev.synod.server.rest.RestConfiguration;
+import dev.synod.server.transport.NameCache;
 import dev.synod.server.wiring.ServerLauncher;
 import dev.synod.server.wiring.SnapshotRestore;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.springframework.context.annotation.Import;
 public class SynodServer {
 
     public static void main(String[] args) {
+        NameCache.keepBriefly();
         SynodCli.run(
                 args, settings -> ServerLauncher.server(SynodServer.class, List.of(settings)), new SnapshotRestore());
     }

@@ -1,6 +1,7 @@
 package dev.synod.client.rest;
 
 import dev.synod.api.BearerToken;
+import dev.synod.api.host.HostAddresses;
 import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
 import dev.synod.api.http.HttpConnection.Request;
@@ -101,6 +102,10 @@ final class Endpoint {
             throw new SynodException.Unavailable(address + " did not answer the last requests");
         }
         breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
+    }
+
+    void refreshAddresses() {
+        HostAddresses.OF_THIS_PROCESS.refresh(String.valueOf(address.getHost()));
     }
 
     boolean hasUnansweredKeepAlive() {

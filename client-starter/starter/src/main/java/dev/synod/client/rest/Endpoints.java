@@ -73,6 +73,9 @@ final class Endpoints {
 
     /** @param again returns the request for a retry, from what is left of its wait */
     HttpAnswer settle(ApiRequest request, Function<Duration, ApiRequest> again) {
+        if (request.isKeepAlive()) { // they come regularly, and must not depend on the name service in a failover
+            endpoints.forEach(Endpoint::refreshAddresses);
+        }
         return CausalContextHolder.telling(() -> settled(new Rounds(request, again, context())));
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.api.host.LocalHost;
 import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
@@ -22,9 +23,7 @@ import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.SynodProperties.Mode;
 import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
@@ -189,11 +188,7 @@ class SynodClientConfiguration {
         }
 
         private static String host() {
-            try {
-                return InetAddress.getLocalHost().getHostName();
-            } catch (UnknownHostException e) {
-                return "unknown-host";
-            }
+            return LocalHost.name().orElse("unknown-host");
         }
     }
 }

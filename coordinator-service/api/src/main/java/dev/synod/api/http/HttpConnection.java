@@ -1,9 +1,11 @@
 package dev.synod.api.http;
 
+import dev.synod.api.host.HostAddresses;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -16,14 +18,13 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -37,9 +38,6 @@ import javax.net.ssl.SSLSocket;
  * request connects again.
  */
 public final class HttpConnection implements Closeable {
-
-    /** An IP address, or this machine: no name service is asked. */
-    private static final Pattern NO_LOOKUP = Pattern.compile("localhost|[0-9.]+|\\[.+]");
 
     /** A body gets room for so many bytes before they have arrived. */
     private static final int SMALL = 8 << 10;
@@ -218,7 +216,16 @@ public final class HttpConnection implements Closeable {
         long by = Math.min(deadline, System.nanoTime() + toConnect.toNanos());
         boolean isSecure = url.getScheme().equalsIgnoreCase("https");
         int port = url.getPort() >= 0 ? url.getPort() : isSecure ? 443 : 80;
-        var address = address(port, millisUntil(by));
+        connectToAny(addresses(millisUntil(by)), port, by);
+        socket.setTcpNoDelay(true);
+        if (isSecure) {
+            socket = watchdog.run(by, () -> secure(port));
+        }
+    }
+
+    /** Tries the addresses in order. Each leaves half of the time to the others. Throws the first one's failure. */
+    private void connectToAny(List<InetAddress> addresses, int port, long by) throws IOException {
+        var others = addresses.subList(1, addresses.size());
         var opened = SocketChannel.open(); // only the sockets of channels heed an interrupt
         channel = Optional.of(opened);
         socket = opened.socket();
@@ -226,10 +233,20 @@ public final class HttpConnection implements Closeable {
         if (isOver) {
             throw new EOFException("closed");
         }
-        socket.connect(address, millisUntil(by));
-        socket.setTcpNoDelay(true);
-        if (isSecure) {
-            socket = watchdog.run(by, () -> secure(port));
+        int millis = millisUntil(by);
+        try {
+            socket.connect(new InetSocketAddress(addresses.get(0), port), others.isEmpty() ? millis : millis / 2 + 1);
+        } catch (IOException failed) {
+            if (others.isEmpty()) {
+                throw failed;
+            }
+            disconnect();
+            try {
+                connectToAny(others, port, by);
+            } catch (IOException failedToo) {
+                failed.addSuppressed(failedToo);
+                throw failed;
+            }
         }
     }
 
@@ -250,19 +267,14 @@ public final class HttpConnection implements Closeable {
         }
     }
 
-    /** A name service may take much longer than the connection itself, so another thread waits for it. */
-    private InetSocketAddress address(int port, int millis) throws IOException {
+    private List<InetAddress> addresses(int millis) throws IOException {
         var host = String.valueOf(url.getHost());
-        if (NO_LOOKUP.matcher(host).matches()) {
-            return new InetSocketAddress(host, port);
+        if (host.equals("localhost")) { // a sidecar, for which no name service is asked
+            return List.of(InetAddress.getAllByName(host));
         }
-        var lookup = new FutureTask<>(() -> new InetSocketAddress(host, port));
-        var thread = new Thread(lookup, "synod-lookup");
-        thread.setDaemon(true);
-        thread.start();
         try {
-            var found = lookup.get(millis, TimeUnit.MILLISECONDS);
-            if (found.isUnresolved()) {
+            var found = HostAddresses.OF_THIS_PROCESS.find(host).get(millis, TimeUnit.MILLISECONDS);
+            if (found.isEmpty()) {
                 throw new UnknownHostException(host);
             }
             return found;

@@ -1,7 +1,7 @@
 /**
  * HTTP for clients of Synod: the starter and the command line.
  *
- * <p>Door: {@link dev.synod.api.http.HttpConnection}. Imports: {@code java}, jspecify.
+ * <p>Door: {@link dev.synod.api.http.HttpConnection}. Imports: {@code api.host}, {@code java}, jspecify.
  *
  * <p>Read first: {@link dev.synod.api.http.HttpConnection}.
  */

@@ -1,5 +1,6 @@
 package dev.synod.server.transport;
 
+import dev.synod.api.host.HostAddresses;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.PeerAuthentication;
 import dev.synod.server.transport.v1.Wire;
@@ -11,7 +12,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,16 +68,14 @@ final class OutgoingStream extends FrameStream {
         this.events = events;
     }
 
-    /** A name service can take seconds, so another thread waits for it. */
     void greet(NodeId peer) {
-        Thread.ofPlatform().name("synod-resolver").daemon().start(() -> {
-            try {
-                var found = List.of(InetAddress.getAllByName(address.host()));
-                transport.soon(() -> connect(peer, found));
-            } catch (UnknownHostException _) {
-                transport.soon(() -> end(farewell(UNRESOLVED + address.host())));
+        var _ = HostAddresses.OF_THIS_PROCESS.find(address.host()).thenAccept(found -> transport.soon(() -> {
+            if (found.isEmpty()) {
+                end(farewell(UNRESOLVED + address.host()));
+            } else {
+                connect(peer, found);
             }
-        });
+        }));
     }
 
     /** Tries the addresses one after the other. */

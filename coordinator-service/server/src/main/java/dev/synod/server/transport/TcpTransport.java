@@ -1,5 +1,6 @@
 package dev.synod.server.transport;
 
+import dev.synod.api.host.HostAddresses;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.Transport;
@@ -20,6 +21,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class TcpTransport implements Transport, AutoCloseable {
 
     private static final Duration LEAVING = Duration.ofSeconds(2);
+    private static final Duration REFRESH_EVERY = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
 
@@ -53,6 +56,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final ChannelGroup incoming;
 
     private Optional<Channel> server = Optional.empty();
+    private volatile List<String> memberHosts = List.of();
 
     public TcpTransport(TransportSettings settings) {
         this.settings = settings;
@@ -88,6 +92,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         inbox.open(to);
         settings.listen().ifPresent(this::listen);
         connections.start();
+        refreshAddresses();
         WireReader.loadSchemaInBackground();
     }
 
@@ -192,11 +197,17 @@ public final class TcpTransport implements Transport, AutoCloseable {
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
         transport.handshake().setMembers(members.keySet());
-        transport.guard().ifPresent(guard -> {
-            Map<NodeId, String> hosts = new TreeMap<>();
-            members.forEach((node, text) -> address(node, text).ifPresent(address -> hosts.put(node, address.host())));
-            guard.admit(hosts);
-        });
+        Map<NodeId, String> hosts = new TreeMap<>();
+        members.forEach((node, text) -> address(node, text).ifPresent(address -> hosts.put(node, address.host())));
+        transport.guard().ifPresent(guard -> guard.admit(hosts));
+        memberHosts = List.copyOf(hosts.values());
+        memberHosts.forEach(HostAddresses.OF_THIS_PROCESS::refresh);
+    }
+
+    /** An observer connects to another member only in a failover, when the name service may be down too. */
+    private void refreshAddresses() {
+        memberHosts.forEach(HostAddresses.OF_THIS_PROCESS::refresh);
+        transport.after(REFRESH_EVERY, this::refreshAddresses);
     }
 
     private Optional<PeerAddress> address(NodeId node, String text) {

@@ -1,7 +1,6 @@
 package dev.synod.server.wiring;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import dev.synod.api.host.LocalHost;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -13,17 +12,10 @@ final class HostName {
 
     private HostName() {}
 
-    /** The name that the environment or the resolver gives; {@code localhost} if there is none. */
+    /** The name that the environment or the system gives; {@code localhost} if there is none. */
     static String ofThisMachine() {
         var told = System.getenv("HOSTNAME");
-        if (told != null && !told.isBlank()) {
-            return told;
-        }
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
+        return told != null && !told.isBlank() ? told : LocalHost.name().orElse("localhost");
     }
 
     /** The number at the end of a StatefulSet pod's name: 0 for {@code synod-0}, also if a domain follows. */

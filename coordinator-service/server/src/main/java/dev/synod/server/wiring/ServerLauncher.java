@@ -1,7 +1,6 @@
 package dev.synod.server.wiring;
 
 import ch.qos.logback.classic.LoggerContext;
-import dev.synod.server.transport.NameCache;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -37,7 +36,6 @@ public final class ServerLauncher {
             application(mainClass).run(settings); // ends with an exception that the build expects
             return;
         }
-        NameCache.keepBriefly();
         // Spring would initialize, in another thread, many things that a server never uses.
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         System.setProperty("io.netty.jfr.enabled", "false"); // it would load the flight recorder

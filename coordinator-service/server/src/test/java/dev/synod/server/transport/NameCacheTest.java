@@ -3,8 +3,10 @@ package dev.synod.server.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.synod.testreport.Jvm;
 import java.io.File;
+import java.net.InetSocketAddress;
 import java.net.spi.InetAddressResolverProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,23 @@ final class NameCacheTest {
                     .contains("the name service does not answer"));
         } finally {
             process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aClientTriesEachAddressAndRemembersThemIfTheNameIsGone(@TempDir Path directory) throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 synod\n127.0.0.1 synod\n");
+        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.start();
+        Process process = Jvm.with("-Xmx64m", "-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=0")
+                .running(ReconnectingProcess.class, "http://synod:" + server.getAddress().getPort())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            assertThat(process.inputReader().lines()).endsWith("404", "404");
+        } finally {
+            process.destroyForcibly();
+            server.stop(0);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.server.cli.lease;
 
+import dev.synod.api.host.LocalHost;
 import dev.synod.server.cli.http.HttpReply.RefusedException;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.ProcessTermination;
@@ -7,8 +8,6 @@ import dev.synod.server.cli.process.StopSignal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,17 +25,8 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
 
     /** The names of the machine and the process, for people who look at the session. */
     static String processName(String verb) {
-        var host = hostName().replaceAll("[^A-Za-z0-9._-]", "-");
+        var host = LocalHost.name().orElse("somewhere").replaceAll("[^A-Za-z0-9._-]", "-");
         return verb + "." + host.substring(0, Math.min(100, host.length())) + "." + ProcessHandle.current().pid();
-    }
-
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException unresolved) {
-            // Usual in containers: no resolver knows the machine's name. Nothing relies on a unique name.
-            return "somewhere";
-        }
     }
 
     /**
