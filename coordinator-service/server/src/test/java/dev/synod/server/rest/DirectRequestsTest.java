@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
@@ -106,8 +107,34 @@ class DirectRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"application/json", "application/json, application/*+json", "application/json, text/plain, */*"})
+    @ValueSource(strings = {"application/json", SAME_FORMAT})
+    void mayNameAnyTypeForABodyThatTheyLack(String accept) {
+        var request = http.to("/v1/sessions/" + http.session() + "/keep-alive")
+                .headers("Accept", accept, "Content-Type", "application/x-www-form-urlencoded");
+
+        http.send(request.POST(BodyPublishers.noBody())).is(200);
+        http.send(request.POST(BodyPublishers.ofString("{}"))).is(415);
+    }
+
+    /** What axios, RestTemplate and the HttpURLConnection of Java 17 send. */
+    static List<String> usualAccepts() {
+        return List.of(
+                "application/json",
+                "application/json, text/plain, */*",
+                "application/json, application/*+json",
+                "text/plain, application/json, application/yaml, application/*+json, */*",
+                "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
+    }
+
+    @ParameterizedTest
+    @MethodSource("usualAccepts")
+    void mayAcceptOtherFormatsToo(String accept) throws IOException, InterruptedException {
+        assertThat(send("GET", "/v1/topics/" + Http.unique("topic") + "/events", "", accept).body()).startsWith("{");
+        assertThat(servedByMvc).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("usualAccepts")
     void haveTheSameAnswers(String accept) throws IOException, InterruptedException {
         String lock = Http.unique("lock");
         String held = "{\"session\":\"" + http.session() + "\"}";

@@ -25,6 +25,7 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.HandlerMapping;
@@ -41,9 +42,13 @@ import tools.jackson.core.JacksonException;
  */
 public final class DirectRequests {
 
-    /** The usual ways to ask for JSON. The last two are those of Spring's RestTemplate and of axios. */
+    /** The usual ways to ask for JSON. The last is that of Java 17's HttpURLConnection. */
     private static final Set<String> ACCEPTING_JSON =
-            Set.of("*/*", MediaTypes.JSON, "application/json, application/*+json", "application/json, text/plain, */*");
+            Set.of("*/*", MediaTypes.JSON, "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
+
+    /** JSON among a few other types without parameters. Spring's RestTemplate lists all that it can read. */
+    private static final Pattern LISTING_JSON =
+            Pattern.compile("(%1$s, ?){0,8}application/json(, ?%1$s){0,8}".formatted("(\\w++/[-\\w.+*]++|\\*/\\*)"));
 
     private static final Set<String> JSON_TYPES =
             Set.of(MediaTypes.JSON, "application/json;charset=utf-8", "application/json; charset=utf-8");
@@ -151,7 +156,7 @@ public final class DirectRequests {
         var type = request.getHeader("Content-Type");
         boolean hasBody = request.body().length > 0;
         return request.isWithinLimits()
-                && (accept == null || ACCEPTING_JSON.contains(accept))
+                && (accept == null || ACCEPTING_JSON.contains(accept) || LISTING_JSON.matcher(accept).matches())
                 && endpoint.body().map(needed -> needed == hasBody).orElse(true)
                 && (!hasBody || (type != null && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT))));
     }

@@ -51,7 +51,10 @@ class EventFormats {
             };
         }
 
-        /** The format with the highest quality value in {@code Accept}; of equal ones, the first in the header. */
+        /**
+         * The format with the highest quality value in {@code Accept}; of equal ones, the first in the header. But text
+         * comes after JSON: Spring's RestTemplate names it first if its caller wants the answer as a string.
+         */
         private static Format accepted(HttpServletRequest request) {
             String accept = request.getHeader("Accept");
             if (accept == null) {
@@ -69,7 +72,7 @@ class EventFormats {
                     return CLOUD_EVENTS;
                 }
                 if (type.includes(MediaType.TEXT_PLAIN)) {
-                    return SHIVIZ;
+                    return favourites.contains(MediaType.APPLICATION_JSON) ? JSON : SHIVIZ;
                 }
             }
             return JSON;

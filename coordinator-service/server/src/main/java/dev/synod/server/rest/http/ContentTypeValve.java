@@ -10,6 +10,8 @@ import org.springframework.http.HttpHeaders;
 /**
  * Removes a {@code Content-Type} with a wildcard, which names no type. Spring throws an exception for it on many paths,
  * also on those that need no credentials. So anybody could fill the log with stack traces.
+ *
+ * <p>It also removes one other than JSON if there is no body. Many clients add it to each POST, and Spring refuses it.
  */
 public final class ContentTypeValve extends ValveBase {
 
@@ -19,10 +21,15 @@ public final class ContentTypeValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-        if (type != null && type.split(";", 2)[0].contains("*")) {
+        boolean isMalformed = response.getCoyoteResponse().isError(); // then its length may be no number
+        String type = isMalformed ? null : request.getHeader(HttpHeaders.CONTENT_TYPE);
+        if (type != null && (type.split(";", 2)[0].contains("*") || (!hasBody(request) && !type.contains("json")))) {
             request.getCoyoteRequest().getMimeHeaders().removeHeader(HttpHeaders.CONTENT_TYPE);
         }
         getNext().invoke(request, response);
+    }
+
+    private static boolean hasBody(Request request) {
+        return request.getContentLengthLong() > 0 || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
     }
 }
