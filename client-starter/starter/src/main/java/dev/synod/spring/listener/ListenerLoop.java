@@ -160,9 +160,9 @@ final class ListenerLoop {
     /** Calls the method with the event's causal context, so that its own events and requests come after the event. */
     private void call(Event event) {
         try {
-            CausalContextHolder.runWith(event.stamp().context(), () -> {
-                dependencies.deliveries().deliver(reader, event, () -> listener.method().call(event, lead));
-            });
+            CausalContextHolder.runWith(
+                    event.stamp().context(),
+                    () -> dependencies.deliveries().deliver(reader, event, () -> listener.method().call(event, lead)));
         } finally {
             Thread.interrupted(); // if the method left the flag set, the next wait would end this loop
         }

@@ -308,7 +308,7 @@ class LauncherTest {
         assertThat(synod("server").said()).contains("-XX:+UseG1GC");
         assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseSerialGC"), "server").said())
                 .contains("-XX:+UseSerialGC")
-                .doesNotContain("UseG1GC");
+                .doesNotContain("UseG1GC", "Tenuring");
     }
 
     @Test
@@ -321,13 +321,16 @@ class LauncherTest {
 
         assertThat(launcher.find() && image.find()).isTrue();
         assertThat(launcher.group(1)).isEqualTo(image.group(1));
-        assertThat(optionsForProfiles(root.resolve("docker/synod")))
+        assertThat(tuning(root.resolve("docker/synod")))
                 .isNotEmpty()
-                .isEqualTo(optionsForProfiles(root.resolve("synod")));
+                .isEqualTo(tuning(root.resolve("synod")));
     }
 
-    private static List<String> optionsForProfiles(Path script) throws IOException {
-        return Files.readAllLines(script).stream().filter(line -> line.contains("profiled=")).toList();
+    private static List<String> tuning(Path script) throws IOException {
+        return Files.readAllLines(script).stream()
+                .filter(line -> line.matches(".*(profiled=|collector=|\\$collector).*"))
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -339,6 +342,7 @@ class LauncherTest {
 
         assertThat(usual.said()).contains(" -Xms64m -Xmx512m ");
         assertThat(larger.said()).contains("started ", " -XX:MaxRAMPercentage=50 ").doesNotContain("-Xm");
+        assertThat(larger.said()).as("the collector's options suit each heap").contains("Tenuring");
     }
 
     @Test
