@@ -51,7 +51,7 @@ class HostAddressesTest {
 
         now.set(Duration.ofSeconds(119).toNanos());
         assertThat(foundIfTheAnswerIs(List.of())).isEqualTo(address(1));
-        now.set(Duration.ofSeconds(120).toNanos());
+        now.set(Duration.ofMinutes(2).toNanos());
         assertThat(foundIfTheAnswerIs(List.of())).isEmpty();
     }
 
