@@ -5,7 +5,9 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,7 +37,7 @@ public final class HostAddresses {
 
     private final Function<String, List<InetAddress>> nameService;
     private final LongSupplier nanos;
-    private final Map<String, Answer> answers = new HashMap<>();
+    private final Map<String, Answer> answers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, CompletableFuture<List<InetAddress>>> running = new HashMap<>();
 
     HostAddresses(Function<String, List<InetAddress>> nameService, LongSupplier nanos) {
@@ -61,10 +63,16 @@ public final class HostAddresses {
         return last.isEmpty() ? found : found.completeOnTimeout(last, WAIT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Keeps an answer usable for a host that may be needed later. Call this every few seconds. */
+    /**
+     * Keeps an answer usable for a host that may be needed later. Call this every few seconds.
+     *
+     * <p>It asks in upper case, which is the same name for a name service, but not for Java's cache. Otherwise {@link
+     * #find} would get this answer for 30 s, also if the host has moved meanwhile.
+     */
     public void refresh(String host) {
-        if (!IP_ADDRESS.matcher(host).matches() && lastAnswer(host, FRESH_NANOS).isEmpty()) {
-            var unused = lookUp(host);
+        boolean isFixed = host.equals("localhost") || IP_ADDRESS.matcher(host).matches();
+        if (!isFixed && lastAnswer(host, FRESH_NANOS).isEmpty()) {
+            var unused = lookUp(host.toUpperCase(Locale.ROOT));
         }
     }
 

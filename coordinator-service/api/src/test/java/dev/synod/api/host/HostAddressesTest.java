@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class HostAddressesTest {
 
-    private record Question(CompletableFuture<List<InetAddress>> answer, Thread asker) {}
+    private record Question(String host, CompletableFuture<List<InetAddress>> answer, Thread asker) {}
 
     private final BlockingQueue<Question> questions = new LinkedBlockingQueue<>();
     private final AtomicLong now = new AtomicLong();
     private final HostAddresses hosts = new HostAddresses(this::ask, now::get);
 
     private List<InetAddress> ask(String host) {
-        var question = new Question(new CompletableFuture<>(), Thread.currentThread());
+        var question = new Question(host, new CompletableFuture<>(), Thread.currentThread());
         questions.add(question);
         return question.answer().join();
     }
@@ -77,5 +77,14 @@ class HostAddressesTest {
         }
 
         assertThat(foundIfTheAnswerIs(List.of())).isEqualTo(address(2));
+    }
+
+    @Test
+    void refreshingDoesNotFillJavasCacheForTheNameThatIsUsed() throws InterruptedException {
+        hosts.refresh("synod");
+        var question = questions.take();
+        question.answer().complete(List.of());
+
+        assertThat(question.host()).isEqualToIgnoringCase("synod").isNotEqualTo("synod");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.synod.testreport.Jvm;
 import java.io.File;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.spi.InetAddressResolverProvider;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ final class NameCacheTest {
     @Test
     void aClientTriesEachAddressAndRemembersThemIfTheNameIsGone(@TempDir Path directory) throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 synod\n127.0.0.1 synod\n");
-        var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
         Process process = Jvm.with("-Xmx64m", "-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=0")
                 .running(ReconnectingProcess.class, "http://synod:" + server.getAddress().getPort())

@@ -42,7 +42,11 @@ final class FairExecutor implements Executor {
     }
 
     private void startHeld() {
-        while (!isPausing.get() && held.poll() instanceof Runnable task) {
+        while (!isPausing.get()) {
+            var task = held.poll();
+            if (task == null) {
+                return;
+            }
             threads.execute(() -> {
                 backlog.decrementAndGet();
                 task.run();
