@@ -74,6 +74,8 @@ class CallersFileTest {
         write("callers.yaml", "  - name: a\n    rights: []\n");
         file.look();
         assertThat(recognized(file, "two")).isInstanceOf(CallerLookup.Known.class);
+        Files.writeString(path, "callers: &endless [*endless]");
+        file.look();
         Files.delete(path);
         file.look();
         assertThat(recognized(file, "two")).isInstanceOf(CallerLookup.Known.class);
