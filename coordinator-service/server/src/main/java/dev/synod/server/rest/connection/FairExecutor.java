@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Starts the virtual threads of requests so that they cannot keep woken threads from running.
@@ -15,8 +16,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Then no keep-alive, lock or event is answered. So new requests wait here from time to time, until it was empty.
  */
 final class FairExecutor implements Executor {
-    /** How long new threads may follow each other without a pause. A pause can leave a processor idle for 0.2 ms. */
+    /** How long new threads may follow each other without a pause. */
     private static final long BACKLOG_NANOS = Duration.ofMillis(20).toNanos();
+
+    /** How long their queue then stays empty at least. */
+    private static final long GAP_NANOS = 100_000;
 
     private final Executor threads;
     private final Queue<Runnable> held = new ConcurrentLinkedQueue<>();
@@ -73,7 +77,7 @@ final class FairExecutor implements Executor {
             do {
                 wasEmpty = backlog.get() <= 0;
                 var _ = Thread.interrupted(); // that was meant for the request, and would prevent the wait
-                ServedConnection.letOthersRun();
+                LockSupport.parkNanos(GAP_NANOS);
             } while (!wasEmpty);
         } finally {
             hadBacklog = false;

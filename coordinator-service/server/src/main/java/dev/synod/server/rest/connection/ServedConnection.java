@@ -8,6 +8,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
@@ -36,6 +37,9 @@ final class ServedConnection implements ClientConnection {
 
     /** The pause between two requests that arrive together. */
     private static final Duration TURN = Duration.ofNanos(100_000);
+
+    /** One for the process, as the JDK's scheduler is. */
+    private static final Semaphore PAUSING = new Semaphore(1, true);
 
     private final Supplier<@Nullable SocketWrapperBase<?>> current;
     private @Nullable ClientPlaces places;
@@ -71,13 +75,19 @@ final class ServedConnection implements ClientConnection {
     }
 
     /**
-     * Called between two requests. Nothing interrupts a virtual thread that always has something to read.
-     * So a few clients that send many requests at once would have all processors for themselves.
+     * Called between two requests of a connection. Nothing interrupts a virtual thread that always has something to
+     * read. So a few clients that send many requests at once would have all processors for themselves.
      *
-     * <p>{@link Thread#yield} is not enough: the threads that yield then take turns, and new ones still wait.
+     * <p>{@link Thread#yield} is not enough: the threads that yield then take turns, and new ones still wait. The
+     * same happens if several pause at once, for the reason that {@link FairExecutor} gives.
      */
     static void letOthersRun() {
-        LockSupport.parkNanos(TURN.toNanos());
+        PAUSING.acquireUninterruptibly();
+        try {
+            LockSupport.parkNanos(TURN.toNanos());
+        } finally {
+            PAUSING.release();
+        }
     }
 
     /** Sets the thread that {@link #disconnect} interrupts; none while an event loop serves the request. */

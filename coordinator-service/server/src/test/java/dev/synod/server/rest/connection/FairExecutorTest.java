@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +53,27 @@ class FairExecutorTest {
 
         assertThat(sent).as("requests before the last woken thread ran").isLessThan(MOST_REQUESTS);
         assertThat(idleClients.tryAcquire(CLIENTS, 30, TimeUnit.SECONDS)).as("all were served").isTrue();
+    }
+
+    @Test
+    void newThreadsBeginWhileClientsSendTheirRequestsWithoutAPause() throws InterruptedException {
+        var served = new AtomicInteger();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < CLIENTS; i++) {
+                threads.execute(() -> {
+                    while (waiters.getCount() > 0 && served.incrementAndGet() < MOST_REQUESTS) {
+                        ServedConnection.letOthersRun();
+                        serve(false);
+                    }
+                });
+            }
+            idleClients.acquire(3 * CLIENTS);
+            for (int i = 0; i < WAITERS; i++) {
+                Thread.ofPlatform().start(() -> Thread.startVirtualThread(waiters::countDown));
+            }
+        }
+
+        assertThat(served).as("requests before the last new thread began").hasValueLessThan(MOST_REQUESTS);
     }
 
     private void serve(boolean isInterrupted) {
