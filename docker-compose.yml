@@ -30,7 +30,6 @@ x-shop: &shop
   tmpfs: [/tmp]
 
 x-shop-environment: &shop-environment
-  JAVA_TOOL_OPTIONS: -Dsun.net.inetaddr.ttl=1 # a coordinator that is replaced gets a new address
   SPRING_DATASOURCE_URL: jdbc:postgresql://postgres:5432/synod
   SPRING_DATASOURCE_USERNAME: synod
   SPRING_DATASOURCE_PASSWORD: ${SYNOD_DATABASE_PASSWORD:-synod}

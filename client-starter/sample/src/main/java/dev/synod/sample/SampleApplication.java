@@ -1,6 +1,7 @@
 package dev.synod.sample;
 
 import java.io.IOException;
+import java.security.Security;
 import java.sql.SQLException;
 import java.util.concurrent.CountDownLatch;
 import org.h2.tools.Server;
@@ -17,6 +18,9 @@ public class SampleApplication {
      * Runs the application. With the arguments {@code database PORT}, runs a database for several instances instead.
      */
     public static void main(String[] arguments) throws Exception {
+        // A coordinator that is replaced gets a new address. Java would keep the old one for longer than a session.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         ParentWatch.startIfAsked();
         if (arguments.length == 2 && arguments[0].equals("database")) {
             SharedDatabase.run(arguments[1]);

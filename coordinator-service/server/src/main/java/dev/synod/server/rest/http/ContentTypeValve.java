@@ -2,6 +2,7 @@ package dev.synod.server.rest.http;
 
 import jakarta.servlet.ServletException;
 import java.io.IOException;
+import java.util.Locale;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
@@ -23,13 +24,15 @@ public final class ContentTypeValve extends ValveBase {
     public void invoke(Request request, Response response) throws IOException, ServletException {
         boolean isMalformed = response.getCoyoteResponse().isError(); // then its length may be no number
         String type = isMalformed ? null : request.getHeader(HttpHeaders.CONTENT_TYPE);
-        if (type != null && (type.split(";", 2)[0].contains("*") || (!hasBody(request) && !type.contains("json")))) {
+        if (type != null && (type.split(";", 2)[0].contains("*") || isNeedless(type, request))) {
             request.getCoyoteRequest().getMimeHeaders().removeHeader(HttpHeaders.CONTENT_TYPE);
         }
         getNext().invoke(request, response);
     }
 
-    private static boolean hasBody(Request request) {
-        return request.getContentLengthLong() > 0 || request.getHeader(HttpHeaders.TRANSFER_ENCODING) != null;
+    private static boolean isNeedless(String type, Request request) {
+        return request.getContentLengthLong() <= 0
+                && request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null
+                && !type.toLowerCase(Locale.ROOT).contains("json"); // so a missing JSON body is reported as missing
     }
 }
