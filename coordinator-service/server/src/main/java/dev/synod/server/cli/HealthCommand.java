@@ -9,8 +9,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Reports whether the instance in this container is ready. The container engine runs it every few seconds, so it
- * needs neither the command line's parser nor JSON. In a container, it takes a third of the CPU of {@code status}.
+ * Reports whether the instance on this machine is ready. It may run every few seconds, so it needs neither the command
+ * line's parser nor JSON. The image does the same without a JVM if it has Bash ({@code docker/synod}).
  */
 @Command(
         name = "health",

@@ -309,6 +309,8 @@ class LauncherTest {
         assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseSerialGC"), "server").said())
                 .contains("-XX:+UseSerialGC")
                 .doesNotContain("UseG1GC", "Tenuring");
+        assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseStringDeduplication -XX:MaxGCPauseMillis=50"), "server").said())
+                .contains("-XX:+UseG1GC");
     }
 
     @Test
