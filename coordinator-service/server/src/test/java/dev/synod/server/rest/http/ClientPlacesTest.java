@@ -2,13 +2,16 @@ package dev.synod.server.rest.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Who gets a place, and who must give it up. */
 class ClientPlacesTest {
 
-    private final ClientPlaces places = new ClientPlaces();
+    private final AtomicLong nanos = new AtomicLong(-1);
+    private final ClientPlaces places = new ClientPlaces(nanos::get);
 
     @Test
     void areLimited() {
@@ -67,6 +70,23 @@ class ClientPlacesTest {
         assertThat(places.enter(new Client(false), 3)).isTrue();
     }
 
+    /** Without a quorum, all requests get old, although their clients are not slow. */
+    @Test
+    void areSearchedOnlyNowAndThenIfManyWaitForTheNode() {
+        var waiting = IntStream.range(0, 300).mapToObj(i -> new Client(false)).toList();
+        waiting.forEach(client -> places.enter(client, 300));
+
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(places.enter(new Client(false), 300)).isFalse();
+        }
+        assertThat(waiting).allMatch(client -> client.timesAsked == 1);
+
+        waiting.subList(298, 300).forEach(client -> client.slow = true);
+        nanos.addAndGet(Duration.ofMillis(100).toNanos());
+        assertThat(places.enter(new Client(false), 300)).isTrue();
+        assertThat(places.enter(new Client(false), 300)).as("no pause after a search with a result").isTrue();
+    }
+
     @Test
     void endWithTheTimeOfWhoIsLate() {
         var late = new Client(true);
@@ -80,7 +100,8 @@ class ClientPlacesTest {
 
     private static final class Client implements ClientConnection {
 
-        private final boolean slow;
+        private boolean slow;
+        private int timesAsked;
         private boolean isNew;
         private boolean disconnected;
 
@@ -100,6 +121,7 @@ class ClientPlacesTest {
 
         @Override
         public boolean isAwaited() {
+            timesAsked++;
             return slow;
         }
 
