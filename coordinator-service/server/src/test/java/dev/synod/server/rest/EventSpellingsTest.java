@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -218,5 +219,15 @@ class EventSpellingsTest {
         assertThat(found.get(1).group(3)).isEqualTo(topic + "/2 order.placed two lines");
         assertThat(http.send(http.to(events).header("Accept", "text/plain").GET()).is(200).response().body())
                 .isEqualTo(text.response().body());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"q=1, application/json", "charset=utf-8, application/json", "q=0.9, text/plain"})
+    void textComesAfterJsonOfTheSameQuality(String parameter, String answered) {
+        publish(ONE, cloudEvent("1")).is(201);
+
+        var page = http.send(http.to(events).header("Accept", "text/plain, application/json;" + parameter).GET());
+
+        assertThat(page.is(200).header("Content-Type").orElseThrow()).startsWith(answered);
     }
 }

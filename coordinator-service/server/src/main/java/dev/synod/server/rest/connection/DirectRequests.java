@@ -42,9 +42,13 @@ import tools.jackson.core.JacksonException;
  */
 public final class DirectRequests {
 
-    /** The usual ways to ask for JSON. The last is that of Java 17's HttpURLConnection. */
-    private static final Set<String> ACCEPTING_JSON =
-            Set.of("*/*", MediaTypes.JSON, "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
+    /** The usual ways to ask for JSON. The lists are those of RestTemplate, axios and Java 17's HttpURLConnection. */
+    private static final Set<String> ACCEPTING_JSON = Set.of(
+            "*/*",
+            MediaTypes.JSON,
+            "application/json, application/*+json",
+            "application/json, text/plain, */*",
+            "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2");
 
     /** JSON among a few other types without parameters. Spring's RestTemplate lists all that it can read. */
     private static final Pattern LISTING_JSON =

@@ -72,7 +72,10 @@ class EventFormats {
                     return CLOUD_EVENTS;
                 }
                 if (type.includes(MediaType.TEXT_PLAIN)) {
-                    return favourites.contains(MediaType.APPLICATION_JSON) ? JSON : SHIVIZ;
+                    boolean isJsonAsGood = favourites.stream()
+                            .filter(MediaType.APPLICATION_JSON::equalsTypeAndSubtype)
+                            .anyMatch(other -> other.getQualityValue() >= type.getQualityValue());
+                    return isJsonAsGood ? JSON : SHIVIZ;
                 }
             }
             return JSON;
