@@ -22,8 +22,7 @@ public final class ContentTypeValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        boolean isMalformed = response.getCoyoteResponse().isError(); // then its length may be no number
-        String type = isMalformed ? null : request.getHeader(HttpHeaders.CONTENT_TYPE);
+        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
         if (type != null && (type.split(";", 2)[0].contains("*") || isNeedless(type, request))) {
             request.getCoyoteRequest().getMimeHeaders().removeHeader(HttpHeaders.CONTENT_TYPE);
         }
@@ -31,7 +30,8 @@ public final class ContentTypeValve extends ValveBase {
     }
 
     private static boolean isNeedless(String type, Request request) {
-        return request.getContentLengthLong() <= 0
+        return !request.getCoyoteRequest().getResponse().isError() // else its length may be no number
+                && request.getContentLengthLong() <= 0
                 && request.getHeader(HttpHeaders.TRANSFER_ENCODING) == null
                 && !type.toLowerCase(Locale.ROOT).contains("json"); // so a missing JSON body is reported as missing
     }
