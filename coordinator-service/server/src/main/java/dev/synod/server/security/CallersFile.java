@@ -104,7 +104,7 @@ public final class CallersFile implements ProblemService.Source, AutoCloseable {
             seen = new Seen(content, callers);
             isUnusable = false;
             LOG.info("callers={} reloaded from={}", callers.size(), path);
-        } catch (RuntimeException | StackOverflowError wrong) { // else the file would never be read again
+        } catch (RuntimeException wrong) { // else the file would never be read again
             seen = new Seen(content, before.callers());
             isUnusable = true;
             LOG.warn("callers={} stay valid, since the new {} cannot be used: {}", before.callers().size(), path,

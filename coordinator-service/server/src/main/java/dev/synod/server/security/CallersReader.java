@@ -81,6 +81,8 @@ final class CallersReader {
                             + " subject");
         } catch (IOException | RuntimeException malformed) { // a key such as "yes" causes a ClassCastException
             throw new InvalidCallersException("it is not a YAML list of callers");
+        } catch (StackOverflowError endless) {
+            throw new InvalidCallersException("it is nested without end. Remove the YAML alias that contains itself");
         }
     }
 

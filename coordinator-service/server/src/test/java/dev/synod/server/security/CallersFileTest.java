@@ -180,6 +180,7 @@ class CallersFileTest {
             {name: a, subject: s, rights: ['cluster:read:x']}               | there is one cluster
             {name: a, subject: s, rights: ['*:*:*'], expires: 2027-01-01}   | expires must be an instant in UTC
             {name: a, subject: 's                                           | it is not valid YAML
+            &endless [*endless]                                             | Remove the YAML alias
             """)
     void whatCannotBeMeantIsToldWithoutASecret(String entry, String sentence) throws IOException {
         var leak = "synod_" + "MARKER".repeat(7);
