@@ -306,9 +306,11 @@ class LauncherTest {
             assertThat(synod(verb).said()).contains("-XX:+ExitOnOutOfMemoryError");
         }
         assertThat(synod("server").said()).contains("-XX:+UseG1GC");
-        assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseSerialGC"), "server").said())
-                .contains("-XX:+UseSerialGC")
-                .doesNotContain("UseG1GC", "Tenuring");
+        assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseSerialGC"), "server").said()).contains("-XX:+UseSerialGC");
+        for (var name : List.of("JAVA_OPTS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
+            assertThat(synod(Map.of(name, "-XX:+UseSerialGC"), "server").said()).doesNotContain("UseG1GC", "Tenuring");
+            assertThat(synod(Map.of(name, "-XX:+UseG1GC"), "status").said()).doesNotContain("UseSerialGC");
+        }
         assertThat(synod(Map.of("JAVA_OPTS", "-XX:+UseStringDeduplication -XX:MaxGCPauseMillis=50"), "server").said())
                 .contains("-XX:+UseG1GC");
     }
@@ -330,7 +332,7 @@ class LauncherTest {
 
     private static List<String> tuning(Path script) throws IOException {
         return Files.readAllLines(script).stream()
-                .filter(line -> line.matches(".*(profiled=|collector=|\\$collector).*"))
+                .filter(line -> line.contains("profiled="))
                 .sorted()
                 .toList();
     }

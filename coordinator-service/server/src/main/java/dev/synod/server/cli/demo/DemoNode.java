@@ -15,6 +15,11 @@ final class DemoNode extends DemoProcess {
     static final List<String> JVM = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            // The user's JAVA_TOOL_OPTIONS may name one of these, and two collectors would be an error.
+            "-XX:-UseG1GC",
+            "-XX:-UseParallelGC",
+            "-XX:-UseZGC",
+            "-XX:-UseShenandoahGC",
             "-Xmx256m",
             "-XX:+ExitOnOutOfMemoryError",
             "-D" + ParentWatch.WATCH + "=true");
