@@ -3,20 +3,28 @@ package dev.synod.server.transport;
 import io.netty.channel.IoEvent;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoRegistration;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandle;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.nio.NioIoOps;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.SelectableChannel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /** An event loop of Netty: that of the {@link TcpTransport}, or one for a node without peers. */
 public final class NettyEventLoop implements AutoCloseable {
+
+    /**
+     * How long tasks may run before the loop reads its sockets again; Netty checks that after each 64 tasks. Its own
+     * limit is a second, so the tasks of many clients could hide the president's heartbeats.
+     */
+    private static final long TASKS_MILLIS = 25;
 
     private final IoEventLoop loop;
     private final Runnable end;
@@ -29,9 +37,18 @@ public final class NettyEventLoop implements AutoCloseable {
 
     /** Creates a loop. Its thread starts with the first work. */
     public NettyEventLoop() {
-        var threads = new DefaultThreadFactory("synod-requests", true);
-        loop = new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()).next();
+        loop = create(new DefaultThreadFactory("synod-requests", true));
         end = () -> loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
+    }
+
+    static IoEventLoop create(ThreadFactory thread) {
+        return new SingleThreadIoEventLoop(
+                null,
+                thread,
+                NioIoHandler.newFactory(),
+                Integer.MAX_VALUE,
+                RejectedExecutionHandlers.reject(),
+                TASKS_MILLIS);
     }
 
     /** Returns false if the loop has ended. */

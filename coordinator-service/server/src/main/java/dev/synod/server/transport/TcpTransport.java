@@ -12,11 +12,9 @@ import dev.synod.server.transport.wire.WireReader;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetSocketAddress;
@@ -47,7 +45,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     private final TransportSettings settings;
     private final TransportContext transport;
-    private final IoEventLoopGroup threads;
+    private final IoEventLoop loop;
     private final InboxReference inbox = new InboxReference();
     private final PeerServer peerServer;
     private final PeerConnections connections;
@@ -60,9 +58,9 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     public TcpTransport(TransportSettings settings) {
         this.settings = settings;
-        threads = new MultiThreadIoEventLoopGroup(1, TcpTransport::thread, NioIoHandler.newFactory());
-        transport = new TransportContext(settings, threads.next(), inbox);
-        incoming = new DefaultChannelGroup(transport.loop(), true);
+        loop = NettyEventLoop.create(TcpTransport::thread);
+        transport = new TransportContext(settings, loop, inbox);
+        incoming = new DefaultChannelGroup(loop, true);
         peerServer = new PeerServer(transport);
         connections = new PeerConnections(transport);
         connections.call(settings.peers());
@@ -98,7 +96,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     private void listen(PeerAddress address) {
         var bound = new ServerBootstrap()
-                .group(threads)
+                .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
@@ -138,7 +136,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public void flush() {
-        if (transport.loop().inEventLoop()) { // else that thread is sending already
+        if (loop.inEventLoop()) { // else that thread is sending already
             transport.flush();
         }
     }
@@ -146,7 +144,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /** The thread that reads and writes all connections. It drops its tasks once the transport is closed. */
     public Executor executor() {
         return task -> {
-            if (transport.loop().inEventLoop()) {
+            if (loop.inEventLoop()) {
                 transport.after(Duration.ZERO, task); // else tasks that ask for the next keep it from reading
             } else {
                 transport.soon(task);
@@ -156,7 +154,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     /** The same thread, for other sockets. What it does for them delays the messages. */
     public NettyEventLoop eventLoop() {
-        return new NettyEventLoop(threads.next());
+        return new NettyEventLoop(loop);
     }
 
     /** Ignores nodes whose address {@link PeerAddress#parse} cannot read. */
@@ -231,12 +229,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
     @Override
     public void close() {
         inbox.close();
-        if (threads.isShuttingDown()) {
+        if (loop.isShuttingDown()) {
             return;
         }
         long millis = LEAVING.toMillis();
-        threads.submit(connections::close).awaitUninterruptibly(millis);
+        loop.submit(connections::close).awaitUninterruptibly(millis);
         incoming.close().awaitUninterruptibly(millis);
-        threads.shutdownGracefully(0, millis, TimeUnit.MILLISECONDS).awaitUninterruptibly(millis);
+        loop.shutdownGracefully(0, millis, TimeUnit.MILLISECONDS).awaitUninterruptibly(millis);
     }
 }
