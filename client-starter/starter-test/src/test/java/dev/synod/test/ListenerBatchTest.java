@@ -8,6 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -33,16 +35,18 @@ class ListenerBatchTest {
         }
     }
 
-    @Test
+    /** A topic keeps fewer large events than small ones. */
+    @ParameterizedTest
+    @CsvSource({"5, 5000", "27900, 300"})
     @ExtendWith(OutputCaptureExtension.class)
-    void onlyAListenerThatIsFarBehindWarnsAndOnlyOnce(CapturedOutput output) {
+    void onlyAListenerThatIsFarBehindWarnsAndOnlyOnce(int bytes, int far, CapturedOutput output) {
         try (var town = new Town()) {
             var session = town.session("a");
             town.starts("one", event -> {
                 throw new IllegalStateException("not yet");
             });
             for (int batch = 0; batch < 10; batch++) {
-                town.publish(session, 500);
+                town.publish(session, far / 10, "x".repeat(bytes));
             }
             town.advance(Duration.ofMinutes(1));
             assertThat(output).doesNotContain("events behind");
@@ -50,7 +54,7 @@ class ListenerBatchTest {
             town.publish(session, 1);
             town.advance(Duration.ofMinutes(3));
 
-            assertThat(output).containsOnlyOnce("listener ledger is more than 5000 events behind");
+            assertThat(output).containsOnlyOnce("listener ledger is more than " + far + " events behind");
         }
     }
 

@@ -194,11 +194,15 @@ final class Town implements AutoCloseable {
 
     /** Of one session, and after all that this thread knows. */
     List<Event> publish(String session, int events) {
+        return publish(session, events, "order");
+    }
+
+    List<Event> publish(String session, int events, String order) {
         var requests = Stream.generate(() -> new PublishRequest(
                         Optional.of(session),
                         Optional.of("order.placed"),
                         Optional.of("order"),
-                        Map.of("id", "order", "amount", 7),
+                        Map.of("id", order, "amount", 7),
                         Optional.empty()))
                 .limit(events)
                 .toList();

@@ -1,7 +1,10 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.event.Event;
 import dev.synod.client.SynodException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,8 +13,10 @@ final class LagWarning {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
 
-    /** Half of the events that a topic keeps. */
-    private static final int FAR = 5_000;
+    /** Half of what a topic keeps by default, which is limited by both number and size. */
+    private static final int FAR_EVENTS = 5_000;
+
+    private static final int FAR_BYTES = 8 << 20;
 
     /** A listener whose page is shorter has caught up. */
     private static final int FULL_PAGE = 100;
@@ -29,21 +34,31 @@ final class LagWarning {
         nextCheck = dependencies.timers().nanos();
     }
 
-    /** Called with the size of each page. Asks the cluster at most once a second, and only after a full page. */
-    void check(long passed, int page) {
+    /** Called with each page. Asks the cluster at most once a second, and only after a full page. */
+    void check(long passed, List<Event> page) {
         long now = dependencies.timers().nanos();
-        if (page < FULL_PAGE) {
+        if (page.size() < FULL_PAGE) {
             hasWarned = false;
         } else if (!hasWarned && now - nextCheck >= 0) {
             nextCheck = now + INTERVAL.toNanos();
-            hasWarned = hasEventAfter(passed + FAR);
+            long far = Math.min(FAR_EVENTS, FAR_BYTES / averageBytes(page.subList(0, FULL_PAGE)));
+            hasWarned = hasEventAfter(passed + far);
             if (hasWarned) {
                 LOG.warn(
-                        "listener {} is more than {} events behind in {}, which keeps at most {}. If it does not catch"
-                                + " up, make {} faster, or set synod.archive.url on the nodes",
-                        listener.name(), FAR, listener.topic(), 2 * FAR, listener.method());
+                        "listener {} is more than {} events behind in {}, which by default keeps at most {} such"
+                                + " events. If it does not catch up, make {} faster, or set synod.archive.url on the"
+                                + " nodes",
+                        listener.name(), far, listener.topic(), 2 * far, listener.method());
             }
         }
+    }
+
+    /** At least 1. It is an estimate: maps and lists are about as long as text as they are as JSON. */
+    private static long averageBytes(List<Event> events) {
+        long bytes = events.stream()
+                .mapToLong(event -> String.valueOf(event.data()).getBytes(StandardCharsets.UTF_8).length)
+                .sum();
+        return bytes / events.size() + 1;
     }
 
     private boolean hasEventAfter(long sequence) {

@@ -135,7 +135,7 @@ final class ListenerLoop {
         }
         try {
             var page = dependencies.events().after(listener.topic(), passed, POLL);
-            lag.check(passed, page.size());
+            lag.check(passed, page);
             return page;
         } finally {
             pauses.leave();
