@@ -151,6 +151,7 @@ final class OutgoingStream extends FrameStream {
             }
             accept();
             welcomedNanos = System.nanoTime();
+            transport.guard().ifPresent(this::checkCertificateLater);
             events.welcomed(this);
         }
         if (welcome.filter(Wire.Welcome::getRenewed).isPresent()) {
@@ -185,13 +186,14 @@ final class OutgoingStream extends FrameStream {
         events.ready();
     }
 
-    @Override
-    void checkLife() {
-        if (isAccepted() && session().filter(PeerAuthentication::hasExpired).isPresent()) {
-            end(farewell("its certificate has expired"));
-        } else {
-            super.checkLife();
-        }
+    /** The peer may vote over this stream. Its certificate may expire, or its authority may leave the trust store. */
+    private void checkCertificateLater(PeerAuthentication guard) {
+        transport.after(PeerAuthentication.CHECKED_EVERY, () -> {
+            if (isOpen() && !left) {
+                session().flatMap(guard::refusalOfCalled)
+                        .ifPresentOrElse(why -> end(farewell(why)), () -> checkCertificateLater(guard));
+            }
+        });
     }
 
     @Override

@@ -41,8 +41,6 @@ final class PeerServer {
     /** Maximum number of connections whose greeting was not accepted. Each takes a file, and with TLS much memory. */
     static final int MOST_STRANGERS = 128;
 
-    private static final Duration JUDGED_EVERY = Duration.ofSeconds(5);
-
     /**
      * Delay between two callers that are told of a new certificate: a thousand must not connect again at the same time.
      */
@@ -128,7 +126,7 @@ final class PeerServer {
      * caller loses them at the first.
      */
     private void watch(IncomingStream stream, Wire.Greeting greeting, boolean doubtful) {
-        transport.after(JUDGED_EVERY, () -> {
+        transport.after(PeerAuthentication.CHECKED_EVERY, () -> {
             if (stream.isOpen()) {
                 var refusal = stranger(greeting, stream);
                 if (doubtful) {

@@ -26,6 +26,7 @@ final class RotationTest {
 
     private static final NodeId ONE = new NodeId(1);
     private static final NodeId TWO = new NodeId(2);
+    private static final String LEFT = "node=1 peer=2 lost: it presented a certificate for 127.0.0.2";
 
     /** Above those by which nodes find each other. */
     private static final long FIRST = 1_000_000;
@@ -79,6 +80,20 @@ final class RotationTest {
         return log.lines(Level.INFO, "node=1 peer=2 reached").size();
     }
 
+    /** It could go on voting over the stream that the other node has opened. */
+    @Test
+    void aCalledNodeIsLeftWhenItsAuthorityIsNoLongerTrusted() {
+        var own = after.certificate(host(1));
+        var first = new Certificates(credentials(own, before, after));
+        nodes.member(2, CertifiedNodes.certified(credentials(before.certificate(host(2)), before, after)));
+        nodes.awaitReached(nodes.caller(1, 2, new Certified(first, OBSERVER)), 2);
+
+        first.renew(credentials(own, after));
+
+        Loopback.await("the called is left", Duration.ofSeconds(30), () -> !nodes.heard(1).losses().isEmpty());
+        assertThat(log.lines(Level.INFO, LEFT + " that is not signed by an authority this node trusts")).hasSize(1);
+    }
+
     @Test
     @Tag("long")
     void aCertificateThatNobodyRenewsDoesNotOutliveItself() {
@@ -92,7 +107,7 @@ final class RotationTest {
                         + " 127.0.0.2 that expired at ")
                         .isEmpty());
         Loopback.await("the called is left", Duration.ofSeconds(30), () ->
-                !log.lines(Level.INFO, "node=1 peer=2 lost: its certificate has expired").isEmpty());
+                !log.lines(Level.INFO, LEFT + " that expired at ").isEmpty());
         assertThat(Instant.now()).isAfter(end);
     }
 }

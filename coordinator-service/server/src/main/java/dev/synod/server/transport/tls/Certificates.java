@@ -1,7 +1,6 @@
 package dev.synod.server.transport.tls;
 
 import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -21,6 +20,9 @@ public final class Certificates {
 
     /** If this node refuses a certificate, the handshake's message has these words, and then says why. */
     public static final String PRESENTED = " presented a certificate for ";
+
+    /** What the JDK tells a trust manager in TLS 1.3. With an invented name, it refuses every server. */
+    private static final String KEY_EXCHANGE = "UNKNOWN";
 
     private volatile Credentials own;
     private final ReloadingTrustManager trust;
@@ -90,12 +92,12 @@ public final class Certificates {
     }
 
     /** Why a caller's certificate is refused, or no longer valid; empty if it is accepted. */
-    Optional<String> refusal(X509Certificate[] chain) {
-        try {
-            trust.checkClientTrusted(chain, "any");
-            return Optional.empty();
-        } catch (CertificateException refusal) {
-            return Optional.of(ReloadingTrustManager.sentence(chain, refusal));
-        }
+    Optional<String> refusalOfCaller(X509Certificate[] chain) {
+        return trust.refusal(chain, by -> by.checkClientTrusted(chain, KEY_EXCHANGE));
+    }
+
+    /** The same for a node that this one has called. */
+    Optional<String> refusalOfCalled(X509Certificate[] chain) {
+        return trust.refusal(chain, by -> by.checkServerTrusted(chain, KEY_EXCHANGE));
     }
 }

@@ -2,7 +2,7 @@ package dev.synod.server.transport.tls;
 
 import dev.synod.paxos.NodeId;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +17,9 @@ import javax.net.ssl.SSLSession;
  * damaged journal, or that joins under a new id.
  */
 public final class PeerAuthentication {
+
+    /** How often the certificates of open connections are checked again. */
+    public static final Duration CHECKED_EVERY = Duration.ofSeconds(5);
 
     /** The role that a caller claims to have. */
     public enum Claim {
@@ -57,7 +60,7 @@ public final class PeerAuthentication {
         var chain = chain(session);
         var names = CertificateHosts.of(chain[0]);
         return certificates
-                .refusal(chain)
+                .refusalOfCaller(chain)
                 .map(sentence -> "node " + from + sentence)
                 .or(() -> Optional.ofNullable(hosts.get(from))
                         .map(host -> ofMember(from, host, names))
@@ -73,9 +76,9 @@ public final class PeerAuthentication {
         return hosts.values().stream().anyMatch(names::include);
     }
 
-    /** Whether the peer's certificate has expired. */
-    public static boolean hasExpired(SSLSession session) {
-        return chain(session)[0].getNotAfter().toInstant().isBefore(Instant.now());
+    /** Why the certificate of a node that this one has called is no longer valid; empty if it still is. */
+    public Optional<String> refusalOfCalled(SSLSession session) {
+        return certificates.refusalOfCalled(chain(session)).map(sentence -> "it" + sentence);
     }
 
     private static X509Certificate[] chain(SSLSession session) {

@@ -5,6 +5,10 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -13,7 +17,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** Accepts certificates signed by the newest trusted authorities, and explains why it refuses others. */
 final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
-    private interface Check {
+    interface Check {
 
         void by(X509ExtendedTrustManager roots) throws CertificateException;
     }
@@ -44,16 +48,28 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
         }
     }
 
+    /** Checks a certificate that was accepted before. Returns why it fails, and tells no listener. */
+    Optional<String> refusal(X509Certificate[] chain, Check check) {
+        try {
+            check.by(roots);
+            return Optional.empty();
+        } catch (CertificateException refusal) {
+            return Optional.of(sentence(chain, refusal));
+        }
+    }
+
     /** Explains why a certificate is refused, and what to do. */
-    static String sentence(X509Certificate[] chain, CertificateException refusal) {
-        var certificate = chain[0];
-        var what = Certificates.PRESENTED + CertificateHosts.of(certificate);
+    private static String sentence(X509Certificate[] chain, CertificateException refusal) {
+        var what = Certificates.PRESENTED + CertificateHosts.of(chain[0]);
         var causes = Stream.iterate((Throwable) refusal, cause -> cause != null, Throwable::getCause).toList();
         if (causes.stream().anyMatch(CertificateExpiredException.class::isInstance)) {
-            return what + " that expired at " + certificate.getNotAfter().toInstant() + ". Renew it";
+            var first = Collections.min(List.of(chain), Comparator.comparing(X509Certificate::getNotAfter));
+            return what + subject(chain, first) + " expired at " + first.getNotAfter().toInstant() + ". Renew it";
         }
         if (causes.stream().anyMatch(CertificateNotYetValidException.class::isInstance)) {
-            return what + " that is valid from " + certificate.getNotBefore().toInstant() + ". Correct the clocks";
+            var last = Collections.max(List.of(chain), Comparator.comparing(X509Certificate::getNotBefore));
+            return what + subject(chain, last) + " is valid from " + last.getNotBefore().toInstant()
+                    + ". Correct the clocks";
         }
         if (causes.size() == 1) { // the host names or other contents do not fit
             return what + ", which is not for this connection (" + refusal.getMessage() + "). Give that node "
@@ -62,6 +78,10 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
         return what + " that is not signed by an authority this node trusts. Let the same authority sign the "
                 + "certificates of"
                 + " all nodes, or add its authority to the truststore of synod.peer.ssl-bundle";
+    }
+
+    private static String subject(X509Certificate[] chain, X509Certificate invalid) {
+        return invalid.equals(chain[0]) ? " that" : " whose authority's certificate";
     }
 
     // ---- incoming connections
@@ -76,10 +96,9 @@ final class ReloadingTrustManager extends X509ExtendedTrustManager {
         check(chain, "a caller", by -> by.checkClientTrusted(chain, kind, socket));
     }
 
-    /** A certificate that was accepted before; a failure is not reported. */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-        roots.checkClientTrusted(chain, kind);
+        check(chain, "a caller", by -> by.checkClientTrusted(chain, kind));
     }
 
     // ---- outgoing connections
