@@ -53,6 +53,7 @@
 {{- $prefix := printf "SPRING_SSL_BUNDLE_PEM_%s" (first .) -}}
 - {name: {{ $prefix }}_KEYSTORE_CERTIFICATE, value: "file:{{ last . }}/tls.crt"}
 - {name: {{ $prefix }}_KEYSTORE_PRIVATEKEY, value: "file:{{ last . }}/tls.key"}
+- {name: {{ $prefix }}_KEYSTORE_VERIFYKEYS, value: "true"}
 - {name: {{ $prefix }}_TRUSTSTORE_CERTIFICATE, value: "file:{{ last . }}/ca.crt"}
 - {name: {{ $prefix }}_RELOADONUPDATE, value: "true"}
 {{- end -}}

@@ -242,11 +242,13 @@ spec:
             - {name: SERVER_SSL_BUNDLE, value: api}
             - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/api/tls.crt"}
             - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/api/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_VERIFYKEYS, value: "true"}
             - {name: SPRING_SSL_BUNDLE_PEM_API_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/api/ca.crt"}
             - {name: SPRING_SSL_BUNDLE_PEM_API_RELOADONUPDATE, value: "true"}
             - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
             - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/peer/$(POD_NAME)/tls.crt"}
             - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/peer/$(POD_NAME)/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_VERIFYKEYS, value: "true"}
             - {name: SPRING_SSL_BUNDLE_PEM_PEER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/peer/$(POD_NAME)/ca.crt"}
             - {name: SPRING_SSL_BUNDLE_PEM_PEER_RELOADONUPDATE, value: "true"}
           ports:

@@ -48,6 +48,7 @@ final class MountedSecret {
         return List.of(
                 bundle + "keystore.certificate=" + directory.resolve(CERTIFICATE),
                 bundle + "keystore.private-key=" + directory.resolve(KEY),
+                bundle + "keystore.verify-keys=true",
                 bundle + "truststore.certificate=" + directory.resolve(AUTHORITIES),
                 bundle + "reload-on-update=true",
                 "--spring.ssl.bundle.watch.file.quiet-period=200ms");
