@@ -17,18 +17,22 @@ final class EmbeddedEngine {
 
     /** Connects to a new embedded cluster, which is closed after all beans that use it. */
     static SynodClient connect(ClassLoader loader, DefaultSingletonBeanRegistry beans) {
-        if (!ClassUtils.isPresent(CLUSTER, loader)) {
-            throw new InvalidSettingException(
-                    "synod.client.mode is embedded, but synod-embedded is not on the class path",
-                    "Add the dependency dev.synod:synod-embedded, which needs Java 21, or set"
-                            + " synod.client.mode=sidecar.");
-        }
         try {
             var cluster = ClassUtils.forName(CLUSTER, loader).getMethod("running").invoke(null);
             LOG.warn("synod.client.mode is embedded: this process has a cluster of its own, in memory, for development"
                     + " and tests only");
             beans.registerDisposableBean("synodEmbeddedCluster", ((AutoCloseable) cluster)::close);
             return (SynodClient) cluster.getClass().getMethod("connect").invoke(cluster);
+        } catch (ClassNotFoundException missing) {
+            throw new InvalidSettingException(
+                    "synod.client.mode is embedded, but synod-embedded is not on the class path",
+                    "Add the dependency dev.synod:synod-embedded, which needs Java 21, or set"
+                            + " synod.client.mode=sidecar.");
+        } catch (UnsupportedClassVersionError tooNew) {
+            throw new InvalidSettingException(
+                    "synod.client.mode is embedded, which needs Java 21, but this is Java "
+                            + Runtime.version().feature(),
+                    "Run the application on Java 21 or later, or set synod.client.mode=sidecar.");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
                     "synod-embedded does not fit synod-spring-boot-starter: use the same version of both", e);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
@@ -88,6 +89,20 @@ class SynodAutoConfigurationTest {
                         .rootCause()
                         .isInstanceOf(InvalidSettingException.class)
                         .hasMessageContaining("synod-embedded"));
+    }
+
+    @Test
+    void anEngineForANewerJavaIsNotCalledMissing() {
+        var olderJava = new ClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected Class<?> findClass(String name) {
+                throw new UnsupportedClassVersionError(name);
+            }
+        };
+
+        assertThatThrownBy(() -> EmbeddedEngine.connect(olderJava, new DefaultSingletonBeanRegistry()))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageContaining("needs Java 21, but this is Java " + Runtime.version().feature());
     }
 
     /** plugin-barman-cloud#615: the new pod was ready only as a leader, and the old one led until the new was ready. */
