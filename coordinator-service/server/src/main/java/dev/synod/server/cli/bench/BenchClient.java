@@ -7,22 +7,31 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One client, with a connection and a session. Used by one thread at a time. */
+/**
+ * One client, with a connection and a session. Used by one thread at a time. After a request without an answer, it goes
+ * on at the next instance: it may hold the lock for which all others wait.
+ */
 final class BenchClient {
 
     private static final Duration WITHIN = Duration.ofSeconds(10);
     private static final String DATA = "x".repeat(256);
 
-    private final InstanceClient instance;
-    private final HttpConnection connection;
+    /** It uses the first one. */
+    private final Deque<InstanceClient> instances;
+
     private final String shared;
     private final String own;
     private final Duration ttl;
     private Optional<String> session = Optional.empty();
     private long hold;
+    private HttpConnection connection;
+    private boolean isDisconnected;
 
     /**
      * Has no session yet.
@@ -31,18 +40,18 @@ final class BenchClient {
      * @param own the name of this client and its lock
      * @param ttl of the session, which is not renewed
      */
-    BenchClient(InstanceClient instance, String shared, String own, Duration ttl) {
-        this.instance = instance;
+    BenchClient(List<InstanceClient> instances, String shared, String own, Duration ttl) {
+        this.instances = new ArrayDeque<>(instances);
         this.shared = shared;
         this.own = own;
         this.ttl = ttl;
-        connection = instance.connection();
+        connection = instances.getFirst().connection();
     }
 
     /** Opens the session. If the outcome is unknown, another call does not open a second one. */
     void open() throws IOException {
         var request = Map.of("process", own, "ttl", ttl.toMillis() + "ms");
-        var reply = instance.postOnce("/v1/sessions", request, own, WITHIN).orRefuse();
+        var reply = instances.getFirst().postOnce("/v1/sessions", request, own, WITHIN).orRefuse();
         session = Optional.of(reply.json().path("id").asString());
     }
 
@@ -61,7 +70,21 @@ final class BenchClient {
     }
 
     private HttpReply send(String method, String path, String json) throws IOException {
-        return instance.send(connection, method, path, json);
+        var instance = instances.getFirst();
+        try {
+            return instance.send(connection, method, path, json);
+        } catch (IOException unanswered) {
+            useNextInstance();
+            throw new IOException(instance.url() + ": " + unanswered.getMessage(), unanswered);
+        }
+    }
+
+    private synchronized void useNextInstance() {
+        if (!isDisconnected) {
+            connection.close();
+            instances.addLast(instances.removeFirst());
+            connection = instances.getFirst().connection();
+        }
     }
 
     /**
@@ -81,8 +104,9 @@ final class BenchClient {
         return reply;
     }
 
-    /** Ends a request that waits, and lets all later ones fail. */
-    void disconnect() {
+    /** Ends a request that waits, and lets all later ones fail. Any thread may call this. */
+    synchronized void disconnect() {
+        isDisconnected = true;
         connection.close();
     }
 

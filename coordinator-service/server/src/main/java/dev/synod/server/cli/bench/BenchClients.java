@@ -5,6 +5,7 @@ import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,8 +43,9 @@ final class BenchClients {
     void open(int count, Duration ttl, Consumer<String> teller) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         for (int number = 0; number < count; number++) {
-            var instance = instances.get(number % instances.size());
-            var client = new BenchClient(instance, name, name + "-" + number, ttl);
+            var inOrder = new ArrayList<>(instances);
+            Collections.rotate(inOrder, -number);
+            var client = new BenchClient(inOrder, name, name + "-" + number, ttl);
             clients.add(client);
             open(client, begun, teller);
         }

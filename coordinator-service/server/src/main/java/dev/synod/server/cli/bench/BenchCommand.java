@@ -161,7 +161,7 @@ public final class BenchCommand implements Callable<Integer> {
     private int run(List<Workload> wanted, List<InstanceClient> instances) throws IOException {
         var all = lasts.multipliedBy(2).plus(warmUp).multipliedBy(wanted.size());
         tell("puts as much load as it can on " + joined(instances.stream().map(InstanceClient::url).toList()) + " for "
-                + all.toSeconds() + " s: " + clients + " clients; " + joined(wanted));
+                + all.toSeconds() + " s: " + clients + (clients == 1 ? " client; " : " clients; ") + joined(wanted));
         tell("other clients wait longer meanwhile. Ctrl-C ends it, and removes what it created");
         var group = new BenchClients(instances);
         try {
@@ -219,7 +219,7 @@ public final class BenchCommand implements Callable<Integer> {
     private void tellProblems(WorkloadResult result) {
         result.most().firstProblem().or(result.steady()::firstProblem)
                 .ifPresent(first -> tell(result.workload() + ": the first request without success: " + first));
-        if (result.steady().unsent() > 0) {
+        if (!result.isRateReached()) {
             tell(result.workload() + ": " + result.steady().unsent() + " requests were not sent, because all clients"
                     + " still waited for answers. Use a lower --rate, or more --clients");
         }
@@ -228,7 +228,8 @@ public final class BenchCommand implements Callable<Integer> {
     private static String explain(Map<CommandTimes.Part, Double> inside, InstanceClient first) {
         var text = new StringBuilder("\nTimes in ms at RATE/S, from the moment at which a request was due.\n");
         if (!inside.isEmpty()) {
-            text.append("\nMean time of a command inside ").append(first.url()).append(", in ms:\n");
+            text.append("\nMean time of a command inside ").append(first.url()).append(", in ms.\n");
+            text.append("It is of the whole run, with the warm-up and the full load:\n");
             inside.forEach((part, millis) -> text.append(String.format(Locale.ROOT, "%8.2f  %s%n", millis, part)));
         }
         return text.toString();

@@ -44,7 +44,7 @@ final class Load {
     };
 
     /**
-     * How long a client waits after a request without success. If its instance is down and the others are not, it would
+     * How long a client waits after a request without success. If its instance refuses and the others do not, it would
      * otherwise take most requests from the clients that could send them.
      */
     private static final long PAUSE = Duration.ofMillis(10).toNanos();

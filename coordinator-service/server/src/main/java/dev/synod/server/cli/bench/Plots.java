@@ -21,7 +21,8 @@ final class Plots {
                 results.stream().map(result -> result.most().perSecond()).toList()));
         for (var result : results.stream().filter(WorkloadResult::isMeasured).toList()) {
             text.append('\n').append(chart(
-                    result.workload() + ", " + Math.round(result.rate()) + " a second",
+                    result.workload() + ", " + Math.round(result.rate()) + " a second"
+                            + (result.isRateReached() ? "" : " (not reached)"),
                     "\"50 %\", \"90 %\", \"99 %\", \"99.9 %\", \"max\"",
                     "ms",
                     PERCENTS.stream().map(result.steady()::millis).toList()));

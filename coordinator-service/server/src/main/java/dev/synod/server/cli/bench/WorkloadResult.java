@@ -26,9 +26,14 @@ record WorkloadResult(Workload workload, Measurement most, double rate, Measurem
         return most.succeeded() > 0 && steady.succeeded() > 0;
     }
 
-    /** Shows the result as a line below the headings, with times in milliseconds. */
+    /** Whether the clients could send all requests of the steady load. */
+    boolean isRateReached() {
+        return steady.unsent() == 0;
+    }
+
+    /** Shows the result below the headings, with times in milliseconds. */
     String row() {
-        return LINE.formatted(
+        var line = LINE.formatted(
                 workload,
                 Math.round(most.perSecond()),
                 Math.round(rate),
@@ -39,6 +44,7 @@ record WorkloadResult(Workload workload, Measurement most, double rate, Measurem
                 time(100),
                 most.refused() + steady.refused(),
                 most.failed() + steady.failed());
+        return isRateReached() ? line : line + "  RATE/S was not reached, so the times are lower bounds.\n";
     }
 
     private String time(double percent) {

@@ -35,4 +35,16 @@ class WorkloadResultTest {
         assertThat(String.valueOf(result.json().get("steady"))).contains("max=1.0");
         assertThat(Plots.of(List.of(result), 1)).contains("99 %");
     }
+
+    @Test
+    void aRateThatWasNotReachedIsMarked() {
+        most.answered(new HttpReply(204, ""), 1_000_000);
+        steady.answered(new HttpReply(204, ""), 1_000_000);
+        assertThat(result.row() + Plots.of(List.of(result), 1)).doesNotContain("not reached");
+
+        steady.unsent(2_000_000_000);
+
+        assertThat(result.row()).contains("not reached");
+        assertThat(Plots.of(List.of(result), 1)).contains("7 a second (not reached)");
+    }
 }
