@@ -75,7 +75,7 @@
               <goal>process-aot</goal>
             </goals>
             <configuration>
-              <jvmArguments>-Dspring.main.banner-mode=off -Dlogging.level.root=warn</jvmArguments>
+              <jvmArguments>-XX:TieredStopAtLevel=1 -Dspring.main.banner-mode=off -Dlogging.level.root=warn</jvmArguments>
             </configuration>
           </execution>
         </executions>
