@@ -158,7 +158,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
     }
 
     /** Runs once per {@link TransportContext#SIGN_OF_LIFE} while the stream is open. */
-    void checkLife() {
+    private void checkLife() {
         silentIntervals++;
         if (silentIntervals > SILENT_INTERVALS) {
             silent();
