@@ -37,7 +37,7 @@ class ListenerBatchTest {
 
     /** A topic keeps fewer large events than small ones. */
     @ParameterizedTest
-    @CsvSource({"5, 5000", "27900, 300"})
+    @CsvSource({"5, 5000", "27900, 300", "207000, 40"})
     @ExtendWith(OutputCaptureExtension.class)
     void onlyAListenerThatIsFarBehindWarnsAndOnlyOnce(int bytes, int far, CapturedOutput output) {
         try (var town = new Town()) {
@@ -51,7 +51,7 @@ class ListenerBatchTest {
             town.advance(Duration.ofMinutes(1));
             assertThat(output).doesNotContain("events behind");
 
-            town.publish(session, 1);
+            town.publish(session, 1, "x".repeat(bytes));
             town.advance(Duration.ofMinutes(3));
 
             assertThat(output).containsOnlyOnce("listener ledger is more than " + far + " events behind");

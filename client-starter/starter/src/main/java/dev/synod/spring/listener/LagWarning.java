@@ -18,7 +18,7 @@ final class LagWarning {
 
     private static final int FAR_BYTES = 8 << 20;
 
-    /** A listener whose page is shorter has caught up. */
+    /** A shorter page has all events that the listener lacks. */
     private static final int FULL_PAGE = 100;
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -34,14 +34,18 @@ final class LagWarning {
         nextCheck = dependencies.timers().nanos();
     }
 
-    /** Called with each page. Asks the cluster at most once a second, and only after a full page. */
+    /** Called with each page. Looks at most once a second, and asks the cluster only after a long page. */
     void check(long passed, List<Event> page) {
         long now = dependencies.timers().nanos();
-        if (page.size() < FULL_PAGE) {
+        if (page.isEmpty() || now - nextCheck < 0) {
+            return;
+        }
+        nextCheck = now + INTERVAL.toNanos();
+        var sample = page.subList(0, Math.min(page.size(), FULL_PAGE));
+        long far = Math.min(FAR_EVENTS, FAR_BYTES / averageBytes(sample));
+        if (page.size() < Math.min(FULL_PAGE, far)) {
             hasWarned = false;
-        } else if (!hasWarned && now - nextCheck >= 0) {
-            nextCheck = now + INTERVAL.toNanos();
-            long far = Math.min(FAR_EVENTS, FAR_BYTES / averageBytes(page.subList(0, FULL_PAGE)));
+        } else if (!hasWarned) {
             hasWarned = hasEventAfter(passed + far);
             if (hasWarned) {
                 LOG.warn(
@@ -53,7 +57,7 @@ final class LagWarning {
         }
     }
 
-    /** At least 1. It is an estimate: maps and lists are about as long as text as they are as JSON. */
+    /** At least 1. It is an estimate: the text of a map or list is about as long as its JSON. */
     private static long averageBytes(List<Event> events) {
         long bytes = events.stream()
                 .mapToLong(event -> String.valueOf(event.data()).getBytes(StandardCharsets.UTF_8).length)
