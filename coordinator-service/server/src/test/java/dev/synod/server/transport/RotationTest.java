@@ -80,6 +80,18 @@ final class RotationTest {
         return log.lines(Level.INFO, "node=1 peer=2 reached").size();
     }
 
+    /** For example, an old secret was restored. All nodes would lose each other at once. */
+    @Test
+    void anExpiredCertificateDoesNotReplaceAValidOneButTheNewAuthoritiesCount() {
+        var first = new Certificates(credentials(before.certificate(host(1)), before));
+        nodes.member(2, CertifiedNodes.certified(credentials(after.certificate(host(2)), before, after)));
+
+        first.renew(credentials(before.until(Instant.now().minusSeconds(60), host(1)), before, after));
+
+        nodes.awaitReached(nodes.caller(1, 2, new Certified(first, OBSERVER)), 2);
+        assertThat(log.lines(Level.WARN, "the new certificate expired at ")).hasSize(1);
+    }
+
     /** It could go on voting over the stream that the other node has opened. */
     @Test
     void aCalledNodeIsLeftWhenItsAuthorityIsNoLongerTrusted() {

@@ -2,6 +2,7 @@ package dev.synod.server.transport.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The certificates of this node, which may change while it runs. New connections use the newest ones.
@@ -20,6 +23,8 @@ public final class Certificates {
 
     /** If this node refuses a certificate, the handshake's message has these words, and then says why. */
     public static final String PRESENTED = " presented a certificate for ";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
     /** What the JDK tells a trust manager in TLS 1.3. With an invented name, it refuses every server. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
@@ -33,10 +38,16 @@ public final class Certificates {
         own = first;
     }
 
-    /** Uses these credentials for all new connections. */
+    /** Uses these credentials for all new connections. But an expired certificate does not replace a valid one. */
     public void renew(Credentials newest) {
         trust.renew(newest.roots());
-        own = newest;
+        var now = Instant.now();
+        if (newest.expiry().isBefore(now) && own.expiry().isAfter(now)) {
+            LOG.warn("the new certificate expired at {}, so peers get the old one, which expires at {}. Renew the files"
+                    + " of synod.peer.ssl-bundle before then, and before a restart", newest.expiry(), own.expiry());
+        } else {
+            own = newest;
+        }
         renewed.run();
     }
 

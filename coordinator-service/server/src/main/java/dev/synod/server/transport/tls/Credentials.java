@@ -2,6 +2,7 @@ package dev.synod.server.transport.tls;
 
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -14,6 +15,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain, X509Exten
 
     public Credentials {
         chain = List.copyOf(chain);
+    }
+
+    /** When the node's own certificate expires. */
+    Instant expiry() {
+        return chain.getFirst().getNotAfter().toInstant();
     }
 
     /** Does not include the key. */
