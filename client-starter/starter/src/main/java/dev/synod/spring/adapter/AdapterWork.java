@@ -1,5 +1,6 @@
 package dev.synod.spring.adapter;
 
+import dev.synod.api.DurationText;
 import dev.synod.spring.aop.Polling;
 import dev.synod.spring.boot.SessionWork;
 import java.time.Duration;
@@ -27,7 +28,8 @@ final class AdapterWork implements SessionWork {
         var all = holders.get();
         boolean hasEnded = Polling.until(() -> held(all) == 0, patience);
         if (!hasEnded) {
-            LOG.warn("giving up the session although {} locks were still held after {}", held(all), patience);
+            LOG.warn("giving up the session although {} locks were still held after {}",
+                    held(all), DurationText.format(patience));
         }
         return hasEnded;
     }

@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.api.DurationText;
 import dev.synod.client.Elections;
 import dev.synod.client.Elections.Candidacy;
 import dev.synod.client.Leadership;
@@ -122,7 +123,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     private void giveUp(FirstAnswer awaited) {
         if (awaited.said().complete(true)) {
             LOG.info("Synod has not said within {} who leads {}: its methods are skipped until it does",
-                    awaited.patience(), election);
+                    DurationText.format(awaited.patience()), election);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.api.DurationText;
 import dev.synod.spring.aop.Polling;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
@@ -93,7 +94,8 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     }
 
     private void closeLate() {
-        LOG.warn("giving up the session although the application has not stopped after {}", patience);
+        LOG.warn("giving up the session although the application has not stopped after {}",
+                DurationText.format(patience));
         close();
     }
 
@@ -109,7 +111,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
             hasEnded &= work.awaitEnd(limit.get());
         }
         if (!advice.awaitCalls(limit.get())) {
-            LOG.warn("giving up the session although calls were still running after {}", patience);
+            LOG.warn("giving up the session although calls were still running after {}", DurationText.format(patience));
             return false;
         }
         return hasEnded;

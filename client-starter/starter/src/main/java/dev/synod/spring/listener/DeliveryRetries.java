@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.DurationText;
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import dev.synod.client.SynodException;
@@ -40,12 +41,12 @@ final class DeliveryRetries {
             LOG.debug("listener {} failed again, trying again in {}", listener.name(), delay, failed);
         } else {
             told = cause;
-            tell(failed, delay);
+            tell(failed, DurationText.format(delay));
         }
         return delay;
     }
 
-    private void tell(Throwable failed, Duration delay) {
+    private void tell(Throwable failed, String delay) {
         if (failed instanceof DeliveryException) {
             LOG.warn(
                     "listener {} failed with event {} of {}, which is delivered again in {}; later events wait."

@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.DurationText;
 import dev.synod.spring.aop.DrainedLead;
 import dev.synod.spring.boot.PhasedLifecycle;
 import java.time.Duration;
@@ -62,7 +63,8 @@ final class ListenerLifecycle extends PhasedLifecycle
         begun.forEach(ListenerParticipation::end);
         var late = DrainedLead.handOverAll(begun, patience);
         if (!late.isEmpty()) {
-            LOG.warn("handed over the listeners {} although calls were still running after {}", late, patience);
+            LOG.warn("handed over the listeners {} although calls were still running after {}",
+                    late, DurationText.format(patience));
         }
     }
 
