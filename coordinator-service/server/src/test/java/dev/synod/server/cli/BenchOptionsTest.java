@@ -7,9 +7,9 @@ import dev.synod.server.wiring.SnapshotRestore;
 import dev.synod.testreport.Ports;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does {@code synod bench} say what it will do, or what is wrong with its options? */
 class BenchOptionsTest {
@@ -33,6 +33,7 @@ class BenchOptionsTest {
             bench --plot /no/a.md   | --plot must be a file in a folder that you may write
             bench --output xml      | --output must be table or json
             bench --url ftp://x     | is not the URL of an instance
+            bench --url u:pa,ss@x   | contains a user name or a password
             bench --url x:99999     | is not the URL of an instance
             """)
     void aWrongOptionIsExplained(String line, String hint) {
@@ -40,12 +41,13 @@ class BenchOptionsTest {
         assertThat(said.toString()).contains(hint);
     }
 
-    @Test
-    void theLoadAndItsDurationAreAnnouncedBeforeItBegins() {
+    @ParameterizedTest
+    @ValueSource(strings = {" --url ", ","})
+    void theLoadAndItsDurationAreAnnouncedBeforeItBegins(String separator) {
         int free = Ports.free();
-        var url = " --url http://127.0.0.1:" + free;
+        var url = "http://127.0.0.1:" + free;
 
-        int exitCode = run("bench locks local-reads --for 2s --warm-up 1s --clients 3" + url + url);
+        int exitCode = run("bench locks local-reads --for 2s --warm-up 1s --clients 3 --url " + url + separator + url);
 
         assertThat(exitCode).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(said.toString().lines().findFirst().orElseThrow())

@@ -68,7 +68,8 @@ final class Load {
     Measurement closedLoop(Request request) {
         var measured = new Measurement();
         long begun = time.nanos();
-        while (time.nanos() - end < 0) {
+        // On a busy machine, a short measurement may be over before this thread has begun.
+        for (boolean isDue = end != begin; isDue; isDue = time.nanos() - end < 0) {
             send(request, time.nanos(), measured);
         }
         return measured.during(time.nanos() - begun);

@@ -10,6 +10,8 @@ public final class ClusterOptions extends CallerOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
+            split = ",(?!.*@)", // not within a password, whose first part an error would print
+            splitSynopsisLabel = ",",
             defaultValue = "${env:SYNOD_URL:-http://localhost:7171}",
             description = "URL of an instance; may be repeated (default SYNOD_URL, else http://localhost:7171)")
     private List<URI> urls = List.of();

@@ -98,4 +98,12 @@ class LoadTest {
         assertThat(most.failed()).isBetween(2 * most.refused() - 2, 2 * most.refused());
         assertThat(most.firstProblem()).contains("503");
     }
+
+    @Test
+    void aClientThatBeginsLateStillSendsOneRequest() {
+        var load = new Load(LASTS, time);
+        time.nanos += 2 * LASTS.toNanos();
+
+        assertThat(load.closedLoop(this::pauseOnce).succeeded()).isOne();
+    }
 }
