@@ -4,6 +4,7 @@ import dev.synod.node.MessageSize;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
+import dev.synod.server.tls.Handshakes;
 import dev.synod.server.transport.Handshake.Reason;
 import dev.synod.server.transport.Handshake.Refusal;
 import dev.synod.server.transport.tls.PeerAuthentication;
@@ -53,6 +54,7 @@ final class PeerServer {
 
     private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
     private final AnswerBudget answers = new AnswerBudget();
+    private final Handshakes handshakes = new Handshakes();
     private int open;
 
     PeerServer(TransportContext transport) {
@@ -62,7 +64,7 @@ final class PeerServer {
     /** Begins to read a new connection. The oldest stranger makes room for it, so that members still get in. */
     void opened(Channel channel) {
         var stream = new IncomingStream(transport, this);
-        channel.pipeline().addLast(new TlsDetection(transport, stream));
+        channel.pipeline().addLast(new TlsDetection(transport, stream, handshakes));
         stream.attach(channel, Optional.empty());
         strangers.add(stream);
         var _ = channel.closeFuture().addListener(_ -> strangers.remove(stream));

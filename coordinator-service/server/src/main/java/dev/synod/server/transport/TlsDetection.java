@@ -1,11 +1,11 @@
 package dev.synod.server.transport;
 
+import dev.synod.server.tls.Handshakes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
@@ -24,10 +24,12 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
 
     private final TransportContext transport;
     private final IncomingStream stream;
+    private final Handshakes handshakes;
 
-    TlsDetection(TransportContext transport, IncomingStream stream) {
+    TlsDetection(TransportContext transport, IncomingStream stream, Handshakes handshakes) {
         this.transport = transport;
         this.stream = stream;
+        this.handshakes = handshakes;
     }
 
     @Override
@@ -36,14 +38,15 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
             boolean speaksTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
             var tls = speaksTls ? transport.settings().security().incoming() : Optional.<SSLEngine>empty();
             if (tls.isPresent()) {
-                context.pipeline().addAfter(context.name(), "tls", new SslHandler(tls.get()));
+                var handler = new IncomingTls(tls.get(), context.channel(), handshakes, this::tell);
+                context.pipeline().addAfter(context.name(), "tls", handler);
             } else if (!speaksTls && !mayBeNode(bytes)) {
                 stream.disconnect(); // a health checker or a browser, for which no setting of Synod would help
             } else if (transport.guard().isPresent()) {
-                tell("does not use TLS, but this node requires it. Set synod.peer.ssl-bundle there, too");
+                tell("it does not use TLS, but this node requires it. Set synod.peer.ssl-bundle there, too");
                 stream.end(FrameStream.refusal("it accepts only TLS. Set synod.peer.ssl-bundle on this node, too"));
             } else if (speaksTls) {
-                tell("uses TLS, but this node does not. Set synod.peer.ssl-bundle on this node, too");
+                tell("it uses TLS, but this node does not. Set synod.peer.ssl-bundle on this node, too");
             }
             context.pipeline().remove(this);
         }
@@ -58,7 +61,7 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
 
     private void tell(String sentence) {
         if (transport.once().first(stream.host(), sentence)) {
-            LOG.warn("node={} refused a peer at={}: it {}", transport.settings().self(), stream.host(), sentence);
+            LOG.warn("node={} refused a peer at={}: {}", transport.settings().self(), stream.host(), sentence);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.synod.server.rest.connection.ComingRequests.Coming;
 import dev.synod.server.rest.connection.ComingRequests.Kind;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.ClientPlaces;
+import dev.synod.server.tls.Handshakes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

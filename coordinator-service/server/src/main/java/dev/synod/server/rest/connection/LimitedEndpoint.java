@@ -1,5 +1,6 @@
 package dev.synod.server.rest.connection;
 
+import dev.synod.server.tls.Handshakes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,9 +71,7 @@ final class LimitedEndpoint extends NioEndpoint {
 
     private static Handshakes.Stage stage(SocketWrapperBase<NioChannel> socket) {
         var engine = socket.getSocket() instanceof SecureNioChannel secure ? secure.getSslEngine() : null;
-        return engine == null || engine.getHandshakeSession() == null
-                ? Handshakes.Stage.HELLO
-                : Handshakes.Stage.ANSWERED;
+        return Handshakes.Stage.of(engine);
     }
 
     /** Lets a thread read from the connection; false if there is none. */

@@ -1,4 +1,4 @@
-package dev.synod.server.rest.connection;
+package dev.synod.server.tls;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,15 +9,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the steps of TLS handshakes on a few threads of their own. Anybody can ask for a handshake, and it takes as much
  * processor time as dozens of requests. Virtual threads begin in order, so among them it would keep requests waiting.
+ * On the transport's thread, it would delay heartbeats and votes.
  *
  * <p>Handshakes that have begun go on first. Of the hellos, the newest runs first, so a client that comes after a flood
  * does not wait for it. The oldest steps are dropped if too many wait: their clients have most likely given up.
  */
-final class Handshakes {
+public final class Handshakes {
 
     static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
@@ -27,10 +30,15 @@ final class Handshakes {
     private final LongSupplier nanos;
 
     /** How far a handshake is. */
-    enum Stage {
+    public enum Stage {
         HELLO,
         /** The server has answered the hello, which is most of its work. */
-        ANSWERED
+        ANSWERED;
+
+        /** @param engine of the server; null if it has none yet */
+        public static Stage of(@Nullable SSLEngine engine) {
+            return engine == null || engine.getHandshakeSession() == null ? HELLO : ANSWERED;
+        }
     }
 
     private record Step(Runnable work, Runnable close, long since) {}
@@ -44,7 +52,7 @@ final class Handshakes {
     }
 
     /** Uses half of the processors at most. Its threads end when they have no work. */
-    Handshakes() {
+    public Handshakes() {
         this(threads(Math.max(1, Runtime.getRuntime().availableProcessors() / 2)), System::nanoTime);
     }
 
@@ -60,7 +68,7 @@ final class Handshakes {
     }
 
     /** Whether this thread is for handshakes, and so must not serve a request. */
-    static boolean ownsThisThread() {
+    public static boolean ownsThisThread() {
         return Thread.currentThread() instanceof Worker;
     }
 
@@ -69,7 +77,7 @@ final class Handshakes {
      *
      * @param most how many steps may wait
      */
-    void add(Stage stage, Runnable work, Runnable close, int most) {
+    public void add(Stage stage, Runnable work, Runnable close, int most) {
         Optional<Step> oldest;
         synchronized (this) {
             (stage == Stage.HELLO ? hellos : answered).addFirst(new Step(work, close, nanos.getAsLong()));

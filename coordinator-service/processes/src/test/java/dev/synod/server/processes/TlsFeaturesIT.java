@@ -6,23 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.server.transport.tls.Authority;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second handshake of TLS 1.2 would run in a request's thread. The JVM refuses it, so this needs a process. */
+/** Some features of TLS are turned off for the whole JVM, so this needs a process. */
 @Timeout(120)
 @Tag("long")
-class RenegotiationIT {
+class TlsFeaturesIT {
 
     private static final byte[] REQUEST =
             "GET /v1/nothing HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII);
@@ -30,8 +34,58 @@ class RenegotiationIT {
     private final Authority authority = new Authority("nodes");
     private final int port = Ports.free();
 
+    /** It would run in a request's thread. */
     @Test
     void aClientCannotAskForASecondHandshake(@TempDir Path directory) throws IOException, GeneralSecurityException {
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+
+            assertThat(answerAfterHandshakes(1)).startsWith("HTTP/1.1 404");
+            assertThat(answerAfterHandshakes(2)).isEmpty();
+        }
+    }
+
+    @Test
+    void hellosWithThousandsOfAuthoritiesDoNotFillTheHeap(@TempDir Path directory) throws IOException {
+        var strangers = new ArrayList<Socket>();
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+            byte[] hello = helloWithAuthorities();
+
+            while (strangers.size() < 120) {
+                var stranger = new Socket(InetAddress.getLoopbackAddress(), port);
+                strangers.add(stranger);
+                stranger.setSoTimeout(30_000);
+                stranger.getOutputStream().write(hello);
+                assertThat(stranger.getInputStream().read()).as("the handshake goes on").isEqualTo(0x16);
+            }
+
+            assertThat(node.output()).doesNotContain("OutOfMemoryError");
+        } finally {
+            for (var stranger : strangers) {
+                stranger.close();
+            }
+        }
+    }
+
+    /** One full record. Source: RFC 8446, sections 4.1.2 and 4.2.4. */
+    private static byte[] helloWithAuthorities() {
+        var random = "09".repeat(32);
+        var issuer = HexFormat.of().formatHex(new X500Principal("CN=nodes").getEncoded());
+        var extensions = "002b0003020304" // TLS 1.3
+                + "000a00060004001d0017" // X25519 and P-256
+                + "000d000400020403" // ECDSA
+                + "0033" + sized(sized("001d" + sized(random)))
+                + "002f" + sized(sized(sized("3000").repeat(4_000) + sized(issuer)));
+        var hello = "0303" + random + "00" + sized("1301") + "0100" + sized(extensions);
+        return HexFormat.of().parseHex("160303" + sized("0100" + sized(hello)));
+    }
+
+    private static String sized(String hex) {
+        return HexFormat.of().toHexDigits((short) (hex.length() / 2)) + hex;
+    }
+
+    private InstanceProcess start(Path directory) {
         var secret = new MountedSecret(directory.resolve("secret"));
         secret.put(authority.certificate("localhost"), authority);
         int operations = Ports.free();
@@ -41,12 +95,7 @@ class RenegotiationIT {
                 "--server.ssl.bundle=node",
                 "--management.server.port=" + operations,
                 "--synod.node.data-dir=" + directory.resolve("data")));
-        try (var node = new InstanceProcess(directory.resolve("node.log"), operations, settings).start()) {
-            node.awaitReady(ClusterOfProcesses.START);
-
-            assertThat(answerAfterHandshakes(1)).startsWith("HTTP/1.1 404");
-            assertThat(answerAfterHandshakes(2)).isEmpty();
-        }
+        return new InstanceProcess(directory.resolve("node.log"), operations, List.of("-Xmx64m"), settings).start();
     }
 
     /** Empty if the server ends the connection. */
