@@ -5,8 +5,16 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.RSAKey;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
 import javax.net.ssl.SSLContext;
@@ -18,10 +26,13 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 final class ReloadingCertificate extends KeyStore.Builder {
 
     private final Path directory;
+    private final Consumer<String> log;
     private Optional<KeyStore> last = Optional.empty();
+    private String problem = "";
 
-    ReloadingCertificate(Path directory) {
+    ReloadingCertificate(Path directory, Consumer<String> log) {
         this.directory = directory;
+        this.log = log;
     }
 
     /**
@@ -40,26 +51,46 @@ final class ReloadingCertificate extends KeyStore.Builder {
     public synchronized KeyStore getKeyStore() throws KeyStoreException {
         try {
             last = Optional.of(read());
-        } catch (IOException | IllegalStateException unreadable) {
-            // During a rotation the files may be missing for a moment. The old certificate is still valid then.
+            problem = "";
+        } catch (IOException | GeneralSecurityException | RuntimeException unusable) {
+            var sentence = "no usable certificate in " + directory + " (" + unusable.getMessage()
+                    + "). Put tls.crt and tls.key there, in PEM form";
             if (last.isEmpty()) {
-                throw new KeyStoreException(
-                        "no certificate in " + directory + ". Put tls.crt and tls.key there, in PEM form", unreadable);
+                throw new KeyStoreException(sentence, unusable);
+            }
+            if (!sentence.equals(problem)) {
+                problem = sentence;
+                log.accept(sentence + ". Until then, the old ones stay in use");
             }
         }
         return last.get();
     }
 
-    /**
-     * Reads both files from the directory that the links lead to. Kubernetes replaces that directory as a whole, so the
-     * files always belong together.
-     */
-    private KeyStore read() throws IOException {
-        var certificate = directory.resolve("tls.crt").toRealPath();
-        var store = PemSslStore.of(
-                PemContent.load(certificate).getCertificates(),
-                PemContent.load(certificate.resolveSibling("tls.key")).getPrivateKey());
-        return Objects.requireNonNull(new PemSslStoreBundle(store, null).getKeyStore());
+    /** During a rotation, the files may be missing or not belong together for a moment. */
+    private KeyStore read() throws IOException, GeneralSecurityException {
+        var chain = PemContent.load(directory.resolve("tls.crt")).getCertificates();
+        var key = Objects.requireNonNull(PemContent.load(directory.resolve("tls.key")).getPrivateKey());
+        var expiry = chain.getFirst().getNotAfter().toInstant();
+        if (expiry.isBefore(Instant.now())) {
+            throw new CertificateException("tls.crt expired at " + expiry);
+        }
+        if (!fits(key, chain.getFirst().getPublicKey())) {
+            throw new CertificateException("tls.key does not fit tls.crt");
+        }
+        return Objects.requireNonNull(new PemSslStoreBundle(PemSslStore.of(chain, key), null).getKeyStore());
+    }
+
+    private static boolean fits(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
+        if (key instanceof RSAKey own) {
+            return certified instanceof RSAKey other && own.getModulus().equals(other.getModulus());
+        }
+        var signature = Signature.getInstance(key instanceof ECKey ? "SHA256withECDSA" : key.getAlgorithm());
+        signature.initSign(key);
+        signature.update((byte) 0);
+        byte[] signed = signature.sign();
+        signature.initVerify(certified);
+        signature.update((byte) 0);
+        return signature.verify(signed);
     }
 
     @Override

@@ -40,7 +40,7 @@ class WebhookServerTest {
     void open() throws Exception {
         renew("first");
         var admission = new AdmissionReview(new SidecarTemplates(secret, "synod"), told::add);
-        door = WebhookServer.open(0, new ReloadingCertificate(secret).context(), admission);
+        door = WebhookServer.open(0, new ReloadingCertificate(secret, told::add).context(), admission);
     }
 
     @AfterEach
@@ -65,8 +65,35 @@ class WebhookServerTest {
     }
 
     @Test
+    void aKeyThatDoesNotFitIsReportedOnceAndNotUsed() throws Exception {
+        renew("second");
+        Files.writeString(secret.resolve("tls.key"), AUTHORITY.getPrivateKeyPEM());
+
+        assertThat(List.of(presented(), presented())).containsOnly("CN=first");
+        assertThat(told).singleElement().asString().contains("tls.key does not fit tls.crt");
+    }
+
+    @Test
+    void aDamagedCertificateIsNotUsed() throws Exception {
+        Files.writeString(secret.resolve("tls.crt"), "-----BEGIN CERTIFICATE-----\nA\n-----END CERTIFICATE-----\n");
+
+        assertThat(presented()).isEqualTo("CN=first");
+    }
+
+    @Test
+    void theLinksMayLeadToFilesWithOtherNames() throws Exception {
+        renew("second");
+        var link = secret.resolve("tls.key");
+        var key = Files.move(link.toRealPath(), secret.resolve("key2.pem"));
+        Files.delete(link);
+        Files.createSymbolicLink(link, key);
+
+        assertThat(presented()).isEqualTo("CN=second");
+    }
+
+    @Test
     void itDoesNotBeginWithoutACertificate() {
-        assertThatThrownBy(() -> new ReloadingCertificate(secret.resolve("nothing")).context())
+        assertThatThrownBy(() -> new ReloadingCertificate(secret.resolve("nothing"), told::add).context())
                 .isInstanceOf(KeyStoreException.class)
                 .hasMessageContaining("tls.crt and tls.key");
     }
