@@ -56,6 +56,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     private boolean isOpening;
     private long confirmed;
     private volatile String lastFailure = "no answer yet";
+    private volatile boolean hasKeepAliveFailed;
 
     /**
      * Creates a keeper that is not started yet.
@@ -245,6 +246,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 return;
             }
             confirmed = sent;
+            hasKeepAliveFailed = false;
             active = Optional.of(begun);
             tell(State.SAFE);
         }
@@ -292,6 +294,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
         } catch (RuntimeException e) {
             lastFailure = describe(e);
+            hasKeepAliveFailed = true;
             if (hasEnded(e)) {
                 ended(kept);
             } else {
@@ -339,6 +342,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         synchronized (lock) {
             if (kept.extend(deadline(sent)) && sent - confirmed > 0) {
                 confirmed = sent;
+                hasKeepAliveFailed = false;
             }
         }
         look();
@@ -384,8 +388,9 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     private void tell(State now) {
         if (state != now) {
             state = now;
-            LOG.atLevel(now == State.SAFE || now == State.CLOSED ? Level.INFO : Level.WARN)
-                    .log("session state={}", now);
+            boolean isFine = now == State.SAFE || now == State.CLOSED;
+            var reason = !isFine && hasKeepAliveFailed ? "; the last keep-alive failed: " + lastFailure : "";
+            LOG.atLevel(isFine ? Level.INFO : Level.WARN).log("session state={}{}", now, reason);
             var current = List.copyOf(listeners); // a listener that is added later hears later changes only
             notifier.execute(() -> current.forEach(
                     listener -> SerialExecutor.guarded(() -> listener.accept(now)).run()));

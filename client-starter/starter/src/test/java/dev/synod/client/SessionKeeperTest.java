@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Does a process know by its own clock alone what it may still count on? */
 class SessionKeeperTest {
@@ -77,6 +80,16 @@ class SessionKeeperTest {
         assertThat(lease.remaining()).isZero();
         assertThat(lost).containsExactly("ledger");
         assertThat(keeper.session()).isEmpty();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theWarningSaysWhyKeepAlivesFail(CapturedOutput output) {
+        client.isSilent = true;
+
+        timers.advance(Duration.ofSeconds(6));
+
+        assertThat(output).contains("session state=JEOPARDY; the last keep-alive failed: silent");
     }
 
     @Test

@@ -155,6 +155,9 @@ final class Endpoint {
             noteTimeout(failed.reason(), request);
             throw new SynodException.Unavailable(
                     "cannot connect to " + address + tlsReason(failed.reason()), failed.reason());
+        } catch (SSLHandshakeException alert) { // with TLS 1.3, it comes in place of the first answer
+            throw new SynodException.UnknownOutcome(address + " has probably refused this application's certificate."
+                    + " Check that synod.client.ssl-bundle has one that is valid, from an authority that Synod trusts");
         } catch (IOException failed) {
             noteTimeout(failed, request);
             if (Thread.currentThread().isInterrupted()) {

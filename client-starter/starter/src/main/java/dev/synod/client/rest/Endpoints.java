@@ -143,6 +143,7 @@ final class Endpoints {
         private final Optional<String> context;
         private final long begin = System.nanoTime();
         private boolean isLate;
+        private boolean wasDenied;
         private @Nullable SynodException last;
 
         /** The last attempt that may have taken effect. */
@@ -235,9 +236,14 @@ final class Endpoints {
                 return refused;
             }
             var message = String.valueOf(refused.getMessage());
-            if (open.isPresent() && (type == ProblemType.UNAUTHENTICATED || type == ProblemType.FORBIDDEN)) {
+            boolean isDenied = type == ProblemType.UNAUTHENTICATED || type == ProblemType.FORBIDDEN;
+            if (isDenied && open.isPresent()) {
                 // Perhaps Synod accepted an earlier request, and the token has changed since.
                 return new SynodException.UnknownOutcome(message, refused);
+            }
+            if (isDenied && request.mayWait() && !wasDenied) {
+                wasDenied = true;
+                return refused; // the credentials or the rights may have changed during the wait
             }
             int status = refused.problem().status();
             if (status < 500 && status != ProblemType.TOO_MANY_REQUESTS.status()) {

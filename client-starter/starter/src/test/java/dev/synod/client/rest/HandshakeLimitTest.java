@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -83,6 +84,23 @@ class HandshakeLimitTest {
 
                 assertThat(accepted.get(i).getInputStream().readNBytes(4)).asString().isEqualTo("POST");
             }
+        }
+    }
+
+    /** With TLS 1.3, a client learns of it only when it reads the first answer. */
+    @Test
+    void aRefusedCertificateIsNotReportedAsSilence(@TempDir Path folder) throws Exception {
+        var tls = selfSigned(folder.resolve("keys.p12"));
+        var trusted = JksSslStoreDetails.forLocation(folder.resolve("keys.p12").toUri().toString());
+        var withoutKey = SslBundle.of(new JksSslStoreBundle(null, trusted.withPassword("secret"))).createSslContext();
+        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            var sent = threads.submit(() -> send(endpoint(server, Optional.of(withoutKey)), "/v1/locks/{lock}", LONG));
+            accepted.add(server.accept());
+            var strict = (SSLSocket) tls.getSocketFactory().createSocket(accepted.get(0), null, false);
+            strict.setNeedClientAuth(true);
+            var unused = threads.submit(strict::getSession);
+
+            assertThatThrownBy(sent::get).hasMessageContaining("refused this application's certificate");
         }
     }
 

@@ -282,6 +282,21 @@ class RestSynodClientTest {
         }
     }
 
+    /** Synod ends a wait whose token was replaced meanwhile, or whose caller has lost any right. */
+    @Test
+    void aRefusedWaitIsSentOnceMore() {
+        var wait = Duration.ofSeconds(30);
+        for (var refusal : List.of(ProblemType.UNAUTHENTICATED, ProblemType.FORBIDDEN)) {
+            script.addAll(List.of(problem(refusal), page(1, 1), problem(refusal), problem(refusal)));
+            try (var client = client(Duration.ZERO)) {
+                assertThat(client.events("orders", 0, wait)).hasSize(1);
+                assertThatThrownBy(() -> client.events("orders", 0, wait)).isInstanceOf(SynodException.Refused.class);
+            }
+        }
+
+        assertThat(targets).hasSize(8);
+    }
+
     /** The first request may have been granted: nobody may take the second's 401 for a no to both. */
     @Test
     void aCallerThatIsRefusedAfterAnUnknownOutcomeDoesNotKnowItEither() {
