@@ -15,12 +15,13 @@ import org.springframework.aot.hint.annotation.Reflective;
  * a {@code Mono}, a {@code Flux} or another publisher, each element is published before the subscriber gets it. Of
  * Kotlin's {@code Result}, only the value of a success is published.
  *
- * <p>The event is published after the surrounding transaction has committed, also a reactive one, or after the method
- * has returned if there is no transaction. The events of a transaction are published in the order in which their
- * methods returned, and before Spring calls the transaction's other listeners. While they are published, the
- * transaction keeps its database connection. Transactions that Spring does not manage are not seen, nor those of Kafka,
- * JMS or RabbitMQ alone. With {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are
- * called before its event is published.
+ * <p>The event is published after the surrounding transaction has committed, or after the method has returned if there
+ * is no transaction. A reactive transaction is seen only if the method itself is reactive. A blocking method in it
+ * publishes at once, even if the transaction is then rolled back. The events of a transaction are published in the
+ * order in which their methods returned, and before Spring calls the transaction's other listeners. While they are
+ * published, the transaction keeps its database connection. Transactions that Spring does not manage are not seen, nor
+ * those of Kafka, JMS or RabbitMQ alone. With {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own
+ * listeners are called before its event is published.
  *
  * <p>The key is computed as soon as the value is there. The value is written as JSON after the commit: an entity then
  * has its new version, and all later changes of the transaction.

@@ -16,6 +16,10 @@ import org.springframework.core.annotation.AliasFor;
  * publisher, or is a suspending function of Kotlin, the lock is held until that has ended or is cancelled. A parameter
  * of type {@link HeldLock} receives the lock.
  *
+ * <p>Spring writes a response after the lock is released. So a call fails if it returns a {@code ServerResponse} or a
+ * {@code ResponseEntity} whose body is a publisher, a future or a stream. That is not noticed behind a
+ * {@code BodyInserter}, in the model of a view, or if the response is the value of a future.
+ *
  * <p>A cancellation releases the lock without waiting for the method's code. In a suspending function or a
  * {@code Flow}, blocking code and {@code finally} blocks then go on without the lock, even after {@code cancelAndJoin}
  * or {@code withTimeout} has returned. So does blocking code in a cancelled {@code Mono} or {@code Flux}. If such code

@@ -20,8 +20,9 @@ import java.lang.annotation.Target;
  * read-only.
  *
  * <p>It does not protect anything outside this database: files, messages and other services have to compare the fencing
- * token themselves. And a late write is rejected only when the next holder has begun to call a fenced method with the
- * same name.
+ * token themselves. Nor does it protect writes with R2DBC, even to the same database: only the JDBC transaction is
+ * rolled back. And a late write is rejected only when the next holder has begun to call a fenced method with the same
+ * name.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -237,7 +237,8 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
             throw new MisusedAnnotationException(
                     method,
                     "is @Fenced, but returns before its work is done, and its transaction ends with the return",
-                    "Wait for the work in the method, for example with join() or block().");
+                    "Wait for the work in the method, for example with join() or block(). Write with JDBC or JPA:"
+                            + " R2DBC is not fenced.");
         }
         if (annotations.contains(Fenced.class) && !isAdvised(bean, FencingAdvice.class)) {
             throw new MisusedAnnotationException(

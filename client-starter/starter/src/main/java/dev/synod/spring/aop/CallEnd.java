@@ -125,12 +125,16 @@ public final class CallEnd {
     }
 
     private static boolean containsWork(ResolvableType type, int depth) {
-        var part = type.resolve(Object.class);
-        return Future.class.isAssignableFrom(part)
-                || CompletionStage.class.isAssignableFrom(part)
-                || isAny(part, REACTIVE)
-                || isAny(part, LAZY)
+        return isWork(type.resolve(Object.class))
                 || (depth > 0 && parts(type).anyMatch(inner -> containsWork(inner, depth - 1)));
+    }
+
+    /** Whether values of this type stand for work that may not be over. */
+    static boolean isWork(Class<?> type) {
+        return Future.class.isAssignableFrom(type)
+                || CompletionStage.class.isAssignableFrom(type)
+                || isAny(type, REACTIVE)
+                || isAny(type, LAZY);
     }
 
     private static PublisherResults publisher(Method method, Class<?> type) {
@@ -145,7 +149,7 @@ public final class CallEnd {
     }
 
     /** Whether the type or one of its supertypes has one of these names. Their libraries may be absent. */
-    private static boolean isAny(Class<?> type, List<String> names) {
+    static boolean isAny(Class<?> type, List<String> names) {
         return names.contains(type.getName())
                 || (type.getSuperclass() != null && isAny(type.getSuperclass(), names))
                 || Stream.of(type.getInterfaces()).anyMatch(each -> isAny(each, names));

@@ -60,6 +60,7 @@ record LeaseInvocation(
                 handedOn = true;
                 return keptUntilOver(whenLost == WhenLost.CANCEL ? end.completable(value) : value, lease, inner);
             }
+            ResponseBodies.requireNoWork(method, value);
             result = inner.result();
             return value;
         } catch (Throwable failure) {

@@ -150,7 +150,7 @@ final class ReactorCalls {
                     CurrentLease.leave(outer);
                 }
             });
-            return Flux.from(work);
+            return Flux.from(work).doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value));
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {

@@ -9,6 +9,7 @@ import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.boot.SynodWebAutoConfiguration;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
 import java.sql.SQLException;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
@@ -118,6 +120,20 @@ class FencedStartTest {
                         .getFailure()
                         .rootCause()
                         .hasMessageContaining("synod.client.fence.filter is true, but there is no single FenceGuard"));
+    }
+
+    @Test
+    void aFilterThatWouldCheckNothingIsRefused() {
+        var web = AutoConfigurations.of(SynodWebAutoConfiguration.class);
+        var setting = "synod.client.fence.filter=true";
+        var servlets = new WebApplicationContextRunner().withConfiguration(web).withPropertyValues(setting);
+        var webFlux = new ReactiveWebApplicationContextRunner().withConfiguration(web).withPropertyValues(setting);
+
+        servlets.run(context -> assertThat(context).getFailure().hasMessageContaining("needs servlets and JDBC"));
+        webFlux.withConfiguration(FencedApplicationTest.JDBC)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("needs servlets and JDBC"));
+        servlets.withConfiguration(FencedApplicationTest.JDBC)
+                .run(context -> assertThat(context).hasSingleBean(FenceFilter.class));
     }
 
     /** It may be there again before the first call. */
