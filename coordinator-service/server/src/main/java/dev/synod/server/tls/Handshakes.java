@@ -35,7 +35,7 @@ public final class Handshakes {
         /** The server has answered the hello, which is most of its work. */
         ANSWERED;
 
-        /** @param engine of the server; null if it has none yet */
+        /** The stage of a server's engine, which is null before the hello. */
         public static Stage of(@Nullable SSLEngine engine) {
             return engine == null || engine.getHandshakeSession() == null ? HELLO : ANSWERED;
         }

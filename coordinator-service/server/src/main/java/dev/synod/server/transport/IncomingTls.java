@@ -1,12 +1,12 @@
 package dev.synod.server.transport;
 
+import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 
 /**
@@ -15,17 +15,18 @@ import javax.net.ssl.SSLEngine;
  */
 final class IncomingTls extends SslHandler {
 
-    /** A node sends about 2 KiB and its certificates. Then it waits for the answer to its greeting. */
-    private static final int LONGEST_HANDSHAKE = 16 << 10;
+    private final HandshakeMemory<Channel> memory;
 
-    private final Consumer<String> refused;
-    private long received;
-
-    /** @param refused receives the reason if the caller sends too much */
-    IncomingTls(SSLEngine engine, Channel channel, Handshakes handshakes, Consumer<String> refused) {
+    IncomingTls(SSLEngine engine, Channel channel, Handshakes handshakes, HandshakeMemory<Channel> memory) {
         super(engine, step -> handshakes.add(
                 Handshakes.Stage.of(engine), ifOpen(channel, step), () -> drop(channel), PeerServer.MOST_STRANGERS));
-        this.refused = refused;
+        this.memory = memory;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) throws Exception {
+        super.handlerAdded(context);
+        var _ = handshakeFuture().addListener(_ -> memory.remove(context.channel()));
     }
 
     private static Runnable ifOpen(Channel channel, Runnable step) {
@@ -42,18 +43,11 @@ final class IncomingTls extends SslHandler {
         }
     }
 
-    /** Netty would keep all that arrives while a step waits for its thread. */
+    /** Counts all that arrives, since Netty keeps it while a step waits for its thread. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
         if (!handshakeFuture().isDone() && message instanceof ByteBuf bytes) {
-            received += bytes.readableBytes();
-            if (received > LONGEST_HANDSHAKE) {
-                bytes.release();
-                refused.accept("its TLS handshake has more than " + (LONGEST_HANDSHAKE >> 10)
-                        + " KiB. If it is a node, give it a shorter chain of certificates");
-                drop(context.channel());
-                return;
-            }
+            memory.add(context.channel(), bytes.readableBytes()).ifPresent(IncomingTls::drop);
         }
         super.channelRead(context, message);
     }

@@ -4,6 +4,7 @@ import dev.synod.node.MessageSize;
 import dev.synod.node.NodeRelease;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
+import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
 import dev.synod.server.transport.Handshake.Reason;
 import dev.synod.server.transport.Handshake.Refusal;
@@ -55,6 +56,7 @@ final class PeerServer {
     private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
     private final AnswerBudget answers = new AnswerBudget();
     private final Handshakes handshakes = new Handshakes();
+    private final HandshakeMemory<Channel> memory = new HandshakeMemory<>();
     private int open;
 
     PeerServer(TransportContext transport) {
@@ -64,7 +66,7 @@ final class PeerServer {
     /** Begins to read a new connection. The oldest stranger makes room for it, so that members still get in. */
     void opened(Channel channel) {
         var stream = new IncomingStream(transport, this);
-        channel.pipeline().addLast(new TlsDetection(transport, stream, handshakes));
+        channel.pipeline().addLast(new TlsDetection(transport, stream, handshakes, memory));
         stream.attach(channel, Optional.empty());
         strangers.add(stream);
         var _ = channel.closeFuture().addListener(_ -> strangers.remove(stream));

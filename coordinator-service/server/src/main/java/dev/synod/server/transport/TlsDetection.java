@@ -1,9 +1,11 @@
 package dev.synod.server.transport;
 
+import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.Optional;
@@ -25,11 +27,14 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
     private final TransportContext transport;
     private final IncomingStream stream;
     private final Handshakes handshakes;
+    private final HandshakeMemory<Channel> memory;
 
-    TlsDetection(TransportContext transport, IncomingStream stream, Handshakes handshakes) {
+    TlsDetection(
+            TransportContext transport, IncomingStream stream, Handshakes handshakes, HandshakeMemory<Channel> memory) {
         this.transport = transport;
         this.stream = stream;
         this.handshakes = handshakes;
+        this.memory = memory;
     }
 
     @Override
@@ -38,7 +43,7 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
             boolean speaksTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
             var tls = speaksTls ? transport.settings().security().incoming() : Optional.<SSLEngine>empty();
             if (tls.isPresent()) {
-                var handler = new IncomingTls(tls.get(), context.channel(), handshakes, this::tell);
+                var handler = new IncomingTls(tls.get(), context.channel(), handshakes, memory);
                 context.pipeline().addAfter(context.name(), "tls", handler);
             } else if (!speaksTls && !mayBeNode(bytes)) {
                 stream.disconnect(); // a health checker or a browser, for which no setting of Synod would help

@@ -1,7 +1,6 @@
 package dev.synod.server.wiring;
 
 import ch.qos.logback.classic.LoggerContext;
-import dev.synod.server.tls.TlsFeatures;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -40,7 +39,8 @@ public final class ServerLauncher {
         // Spring would initialize, in another thread, many things that a server never uses.
         System.setProperty("spring.backgroundpreinitializer.ignore", "true");
         System.setProperty("io.netty.jfr.enabled", "false"); // it would load the flight recorder
-        TlsFeatures.restrict();
+        // With TLS 1.2, a client could otherwise make a request's thread do the work of a handshake.
+        System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
         shutdown.takeCharge(log);
         try {
             application(mainClass).run(settings);

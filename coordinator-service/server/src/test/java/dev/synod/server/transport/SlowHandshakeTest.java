@@ -6,15 +6,10 @@ import static dev.synod.server.transport.CertifiedNodes.host;
 import static dev.synod.server.transport.tls.Authority.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
 import dev.synod.server.transport.TransportSettings.Certified;
 import dev.synod.server.transport.tls.Authority;
 import dev.synod.server.transport.tls.Certificates;
-import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,19 +54,5 @@ final class SlowHandshakeTest {
 
         stranger.close();
         nodes.awaitReached(two, 1);
-    }
-
-    /** While a step waits for its thread, nobody takes the bytes that arrive. */
-    @Test
-    void aStrangerCannotSendMuchDuringItsHandshake() throws IOException {
-        try (var log = new CapturedLog();
-                var stranger = new Socket(host(1), nodes.at(1).port())) {
-            var longestRecord = Arrays.copyOf(HexFormat.of().parseHex("160303400001007000"), 5 + 0x4000);
-
-            stranger.getOutputStream().write(longestRecord);
-
-            Loopback.await("the refusal", Duration.ofSeconds(20), () ->
-                    !log.lines(Level.WARN, "node=1 refused a peer at=127.0.0.1: its TLS handshake has more").isEmpty());
-        }
     }
 }

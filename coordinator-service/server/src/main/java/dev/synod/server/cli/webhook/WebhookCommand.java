@@ -2,7 +2,6 @@ package dev.synod.server.cli.webhook;
 
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.StopSignal;
-import dev.synod.server.tls.TlsFeatures;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -71,7 +70,6 @@ public final class WebhookCommand implements Callable<Integer> {
         try {
             var files = new SidecarTemplates(sidecars, cluster);
             var clusters = files.files().keySet();
-            TlsFeatures.restrict();
             var context = new ReloadingCertificate(tls, out::println).context();
             try (var server = WebhookServer.open(port, context, new AdmissionReview(files, out::println))) {
                 out.println("webhook on port " + server.port() + " for clusters " + clusters);

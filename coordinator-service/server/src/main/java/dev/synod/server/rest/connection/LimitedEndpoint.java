@@ -1,5 +1,6 @@
 package dev.synod.server.rest.connection;
 
+import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SecureNioChannel;
+import org.apache.tomcat.util.net.SocketBufferHandler;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketWrapperBase;
 
@@ -35,6 +37,7 @@ final class LimitedEndpoint extends NioEndpoint {
     private static final int NETWORK_BYTES = 8;
 
     private final Handshakes handshakes = new Handshakes();
+    private final HandshakeMemory<NioSocketWrapper> memory = new HandshakeMemory<>();
 
     private record Idle(SocketWrapperBase<NioChannel> socket, Object network, long closesAt) {}
 
@@ -43,6 +46,11 @@ final class LimitedEndpoint extends NioEndpoint {
     @Override
     public void setExecutor(Executor threads) {
         super.setExecutor(new FairExecutor(threads));
+    }
+
+    @Override
+    protected NioChannel createChannel(SocketBufferHandler buffers) {
+        return isSSLEnabled() ? new MeteredTlsChannel(buffers, this, memory) : super.createChannel(buffers);
     }
 
     @Override

@@ -23,16 +23,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Some features of TLS are turned off for the whole JVM, so this needs a process. */
+/** The limits of handshakes depend on the settings and the heap of the JVM, so this needs a process. */
 @Timeout(120)
 @Tag("long")
-class TlsFeaturesIT {
+class HostileHandshakesIT {
 
     private static final byte[] REQUEST =
             "GET /v1/nothing HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n".getBytes(US_ASCII);
 
     private final Authority authority = new Authority("nodes");
     private final int port = Ports.free();
+    private final int peers = Ports.free();
 
     /** It would run in a request's thread. */
     @Test
@@ -52,15 +53,15 @@ class TlsFeaturesIT {
             node.awaitReady(ClusterOfProcesses.START);
             byte[] hello = helloWithAuthorities();
 
-            while (strangers.size() < 120) {
-                var stranger = new Socket(InetAddress.getLoopbackAddress(), port);
+            while (strangers.size() < 240) {
+                var stranger = new Socket(InetAddress.getLoopbackAddress(), strangers.size() < 120 ? port : peers);
                 strangers.add(stranger);
                 stranger.setSoTimeout(30_000);
                 stranger.getOutputStream().write(hello);
                 assertThat(stranger.getInputStream().read()).as("the handshake goes on").isEqualTo(0x16);
             }
 
-            assertThat(node.output()).doesNotContain("OutOfMemoryError");
+            assertThat(node.isReady()).isTrue();
         } finally {
             for (var stranger : strangers) {
                 stranger.close();
@@ -93,6 +94,9 @@ class TlsFeaturesIT {
         settings.addAll(List.of(
                 "--server.port=" + port,
                 "--server.ssl.bundle=node",
+                "--synod.node.id=1",
+                "--synod.cluster.members=1=127.0.0.1:" + peers,
+                "--synod.peer.ssl-bundle=node",
                 "--management.server.port=" + operations,
                 "--synod.node.data-dir=" + directory.resolve("data")));
         return new InstanceProcess(directory.resolve("node.log"), operations, List.of("-Xmx64m"), settings).start();
