@@ -166,6 +166,9 @@ sidecars:
     # application says that it finds no coordinator. `Fail`: Kubernetes refuses the pod, and its controller tries again.
     # @schema {"enum": ["Ignore", "Fail"]}
     failurePolicy: Ignore
+    # The API servers' addresses, as peers of a NetworkPolicy. Only they may call the webhook; empty: everybody may.
+    # @schema {"items": {"type": "object"}}
+    callers: []
     # The secret with `tls.crt` and `tls.key` for the service's name; empty: cert-manager makes the certificate.
     secret: ""
     # With `secret`: the certificate of the authority that signed it, in PEM.

@@ -65,6 +65,21 @@ spec:
   selector: {{- include "synod.selector" (list . "webhook") | nindent 4 }}
   ports:
     - {name: webhook, port: 443, targetPort: webhook}
+{{- with .Values.sidecars.webhook.callers }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ $name }}
+  labels: {{- include "synod.labels" (list $ "webhook") | nindent 4 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "synod.selector" (list $ "webhook") | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: webhook}]
+      from: {{- toYaml . | nindent 8 }}
+{{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

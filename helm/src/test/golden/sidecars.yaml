@@ -1,4 +1,29 @@
 ---
+# Source: synod/templates/webhook.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: synod-webhook
+  labels:
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/instance: synod
+    app.kubernetes.io/component: webhook
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: synod-0.1.0
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: synod
+      app.kubernetes.io/instance: synod
+      app.kubernetes.io/component: webhook
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: webhook}]
+      from:
+        - ipBlock:
+            cidr: 10.0.0.0/28
+---
 # Source: synod/templates/poddisruptionbudget.yaml
 # Kubernetes may end one voter at a time, so that a majority stays.
 apiVersion: policy/v1

@@ -9,3 +9,5 @@ sidecars:
   enabled: true
   clusters:
     shop.orders: 1=orders-synod-0.orders-synod-peers.shop.svc:7172
+  webhook:
+    callers: [{ipBlock: {cidr: 10.0.0.0/28}}]

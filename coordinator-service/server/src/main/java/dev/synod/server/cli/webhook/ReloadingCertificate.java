@@ -28,7 +28,10 @@ final class ReloadingCertificate extends KeyStore.Builder {
     private final Path directory;
     private final Consumer<String> log;
     private Optional<KeyStore> last = Optional.empty();
+    private Optional<Pem> checked = Optional.empty();
     private String problem = "";
+
+    private record Pem(PemContent certificate, PemContent key) {}
 
     ReloadingCertificate(Path directory, Consumer<String> log) {
         this.directory = directory;
@@ -50,7 +53,12 @@ final class ReloadingCertificate extends KeyStore.Builder {
     @Override
     public synchronized KeyStore getKeyStore() throws KeyStoreException {
         try {
-            last = Optional.of(read());
+            var files = new Pem(
+                    PemContent.load(directory.resolve("tls.crt")), PemContent.load(directory.resolve("tls.key")));
+            if (!checked.equals(Optional.of(files))) {
+                last = Optional.of(parse(files));
+                checked = Optional.of(files);
+            }
             problem = "";
         } catch (IOException | GeneralSecurityException | RuntimeException unusable) {
             var sentence = "no usable certificate in " + directory + " (" + unusable.getMessage()
@@ -63,13 +71,13 @@ final class ReloadingCertificate extends KeyStore.Builder {
                 log.accept(sentence + ". Until then, the old ones stay in use");
             }
         }
-        return last.get();
+        return last.orElseThrow();
     }
 
     /** During a rotation, the files may be missing or not belong together for a moment. */
-    private KeyStore read() throws IOException, GeneralSecurityException {
-        var chain = PemContent.load(directory.resolve("tls.crt")).getCertificates();
-        var key = Objects.requireNonNull(PemContent.load(directory.resolve("tls.key")).getPrivateKey());
+    private static KeyStore parse(Pem files) throws GeneralSecurityException {
+        var chain = files.certificate().getCertificates();
+        var key = Objects.requireNonNull(files.key().getPrivateKey());
         var expiry = chain.getFirst().getNotAfter().toInstant();
         if (expiry.isBefore(Instant.now())) {
             throw new CertificateException("tls.crt expired at " + expiry);

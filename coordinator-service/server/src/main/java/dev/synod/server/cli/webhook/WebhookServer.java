@@ -21,9 +21,13 @@ final class WebhookServer implements AutoCloseable {
     /** Twice the API server's limit for one object, since a review may contain two. */
     private static final long LONGEST = 6_000_000;
 
+    /** Enough for a pod with 10,000 variables. As a tree, a document of tiny values takes thirty times its length. */
+    private static final long MOST_TOKENS = 200_000;
+
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxDocumentLength(LONGEST)
+                            .maxTokenCount(MOST_TOKENS)
                             .build())
                     .build())
             .build();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.KeyStoreException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -110,6 +111,31 @@ class WebhookServerTest {
         assertThat(told).hasSize(1);
     }
 
+    @Test
+    void aReviewWithTooManyValuesIsRefused() throws Exception {
+        var review = "{\"apiVersion\":\"admission.k8s.io/v1\",\"request\":{\"uid\":\"a\",\"object\":[%s{}]}}";
+
+        assertThat(post(review.formatted("{},".repeat(99_000))).statusCode()).isEqualTo(200);
+        assertThat(post(review.formatted("{},".repeat(101_000))).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void unchangedFilesAreCheckedOnce() throws Exception {
+        var certificate = new ReloadingCertificate(secret, told::add);
+        var first = certificate.getKeyStore();
+
+        assertThat(certificate.getKeyStore()).isSameAs(first);
+    }
+
+    @Test
+    void anExpiredCertificateIsNotUsed() throws Exception {
+        renew("expired", new CertificateBuilder().notBefore(Instant.EPOCH).notAfter(Instant.ofEpochSecond(1)));
+
+        assertThat(presented()).isEqualTo("CN=first");
+        assertThatThrownBy(() -> new ReloadingCertificate(secret, told::add).context())
+                .hasMessageContaining("tls.crt expired at 1970");
+    }
+
     private HttpResponse<String> post(String review) throws Exception {
         return asked(HttpRequest.newBuilder(at("/inject")).POST(BodyPublishers.ofString(review)));
     }
@@ -149,12 +175,13 @@ class WebhookServerTest {
         }
     }
 
-    /** As a kubelet does it: both files in a new directory, and then one link changes. */
     private void renew(String name) throws Exception {
-        var leaf = new CertificateBuilder()
-                .subject("CN=" + name)
-                .addSanDnsName("localhost")
-                .buildIssuedBy(AUTHORITY);
+        renew(name, new CertificateBuilder());
+    }
+
+    /** As a kubelet does it: both files in a new directory, and then one link changes. */
+    private void renew(String name, CertificateBuilder certificate) throws Exception {
+        var leaf = certificate.subject("CN=" + name).addSanDnsName("localhost").buildIssuedBy(AUTHORITY);
         var version = Files.createDirectory(secret.resolve(".." + name));
         Files.writeString(version.resolve("tls.crt"), leaf.getCertificatePathPEM());
         Files.writeString(version.resolve("tls.key"), leaf.getPrivateKeyPEM());
