@@ -16,7 +16,8 @@ final class MissingSessionLogger {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingSessionLogger.class);
     /** Only for a process that never had a session: later, somebody has started a server. */
-    private static final String REMEDY = ". Start a server with './synod server', or set synod.client.endpoints";
+    private static final String REMEDY =
+            ". If no server runs, start one with './synod server', or set synod.client.endpoints";
 
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(5);

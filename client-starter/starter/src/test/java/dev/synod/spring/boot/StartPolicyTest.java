@@ -44,7 +44,7 @@ class StartPolicyTest {
         try (var application = start("wait", 1_200)) {
             assertThat(application.getBean(SynodSession.class).session()).isEmpty();
             assertThat(output).containsOnlyOnce("still trying").containsOnlyOnce("starting without a session")
-                    .contains("Start a server with './synod server', or set synod.client.endpoints");
+                    .contains("If no server runs, start one with './synod server', or set synod.client.endpoints");
         }
     }
 
