@@ -19,7 +19,7 @@ import org.springframework.core.annotation.AliasFor;
  * <p>Spring writes a response after the lock is released. So a call fails if it returns a {@code ServerResponse} or a
  * {@code ResponseEntity} whose body is a publisher, a future or another lazy type. The method's transaction has
  * committed by then. Such a body is not noticed behind a {@code BodyInserter} or an {@code InputStream}, in the model
- * of a view, or if the response is the value of a future.
+ * of a view, or if the response is the value of a {@code Future} that is no {@code CompletionStage}.
  *
  * <p>A cancellation releases the lock without waiting for the method's code. In a suspending function or a
  * {@code Flow}, blocking code and {@code finally} blocks then go on without the lock, even after {@code cancelAndJoin}

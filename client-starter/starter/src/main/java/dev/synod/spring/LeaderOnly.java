@@ -21,6 +21,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them. The
  * hand-over is a release, so actions of {@code Leadership.onLost} do not run.
  *
+ * <p>As with {@link DistributedLock}, a call fails if it returns a response whose body is computed later.
+ *
  * <p>It does not protect what the method writes. Leadership is checked when the method is called; a process that pauses
  * during the call may wake up when another one already leads. {@link Fenced} rejects its late writes.
  */

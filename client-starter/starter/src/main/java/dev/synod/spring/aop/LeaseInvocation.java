@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -112,7 +113,15 @@ record LeaseInvocation(
         return end.follow(begun, leaving(), (value, failure) -> {
             unwatch.run();
             working.run();
-            leave(lease, failure == null ? inner.result() : WorkResult.failed(failure), transaction);
+            var result = failure == null ? inner.result() : WorkResult.failed(failure);
+            try {
+                ResponseBodies.requireNoWork(method, begun instanceof CompletionStage<?> ? value : null);
+            } catch (MisusedAnnotationException misuse) {
+                result = WorkResult.failed(misuse);
+                throw misuse; // fails the caller's stage
+            } finally {
+                leave(lease, result, transaction);
+            }
         });
     }
 

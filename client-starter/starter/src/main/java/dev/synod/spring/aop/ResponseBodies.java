@@ -23,6 +23,13 @@ final class ResponseBodies {
     /** Such as {@code Mono.just}. */
     private static final List<String> CONSTANT = List.of("reactor.core.Fuseable$ScalarCallable");
 
+    private static final ClassValue<Boolean> IS_WORK = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return CallEnd.isWork(type) && !CallEnd.isAny(type, CONSTANT);
+        }
+    };
+
     private ResponseBodies() {}
 
     /** @throws MisusedAnnotationException if the result is a response whose body is computed later */
@@ -50,6 +57,6 @@ final class ResponseBodies {
     }
 
     private static boolean isWork(@Nullable Object body) {
-        return body != null && CallEnd.isWork(body.getClass()) && !CallEnd.isAny(body.getClass(), CONSTANT);
+        return body != null && IS_WORK.get(body.getClass());
     }
 }

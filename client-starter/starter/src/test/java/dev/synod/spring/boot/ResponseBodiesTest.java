@@ -49,6 +49,18 @@ class ResponseBodiesTest {
     }
 
     @Test
+    void aFutureOfSuchAResponseFailsAndReleasesItsLock() {
+        with(handler -> {
+            var answer = new CompletableFuture<Object>();
+            var call = handler.future(answer);
+            answer.complete(ResponseEntity.ok(work));
+
+            assertThat(call).failsWithin(LONG_ENOUGH).withThrowableThat().withMessageContaining(REMEDY);
+            assertThat(CompletableFuture.supplyAsync(() -> handler.now("next"))).succeedsWithin(LONG_ENOUGH);
+        });
+    }
+
+    @Test
     void aFinishedBodyIsPassedOn() {
         var answers = List.of(
                 work.flatMap(ServerResponse.ok()::bodyValue),
@@ -75,6 +87,11 @@ class ResponseBodiesTest {
 
         @DistributedLock("counter")
         public Mono<ServerResponse> later(Mono<ServerResponse> answer) {
+            return answer;
+        }
+
+        @DistributedLock("counter")
+        public CompletableFuture<Object> future(CompletableFuture<Object> answer) {
             return answer;
         }
 
