@@ -9,8 +9,10 @@ import dev.synod.coordination.name.TopicName;
 import dev.synod.service.EventArchive;
 import dev.synod.service.EventFilter;
 import jakarta.persistence.criteria.CriteriaBuilder;
+import jakarta.persistence.criteria.Expression;
 import jakarta.persistence.criteria.Predicate;
 import jakarta.persistence.criteria.Root;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ public final class ArchiveReader {
     private static final long LARGE = 2L << 20;
 
     private static final long MOST_OF_EFFECTS = 16L << 20;
+    private static final Duration FARTHEST = ChronoUnit.MILLENNIA.getDuration();
 
     private static final Sort BY_LEDGER = Sort.by("place.cluster", "position", "place.topic", "place.sequence");
 
@@ -199,15 +202,20 @@ public final class ArchiveReader {
         var predicates = new ArrayList<Predicate>();
         predicates.add(is.equal(row.get("place").get("cluster"), cluster));
         query.topic().ifPresent(topic -> predicates.add(is.equal(row.get("place").get("topic"), topic.text())));
-        query.type().ifPresent(type -> predicates.add(is.equal(row.get("type"), type)));
+        query.type().ifPresent(type -> predicates.add(hasName(row.get("type"), type, is)));
         query.key().ifPresent(key -> predicates.add(is.equal(row.get("key"), Keys.stored(key))));
-        query.process().ifPresent(process -> predicates.add(is.equal(row.get("process"), process)));
+        query.process().ifPresent(process -> predicates.add(hasName(row.get("process"), process, is)));
         query.from().map(ArchiveReader::kept).ifPresent(from -> predicates.add(
                 is.greaterThanOrEqualTo(row.<Instant>get("publishedAt"), from)));
         query.until().map(ArchiveReader::kept).ifPresent(until -> predicates.add(
                 is.lessThan(row.<Instant>get("publishedAt"), until)));
         query.before().map(stamp -> past(stamp, row, is)).ifPresent(predicates::add);
         return predicates;
+    }
+
+    /** No name contains the character 0, and PostgreSQL fails if a query does. */
+    private static Predicate hasName(Expression<String> column, String name, CriteriaBuilder is) {
+        return name.indexOf(0) < 0 ? is.equal(column, name) : is.disjunction();
     }
 
     /** Like {@link CausalStamp#knows}, without the event itself. */
@@ -220,8 +228,9 @@ public final class ArchiveReader {
         return is.or(known);
     }
 
-    /** Databases store microseconds, and differ in how they round the rest. */
+    /** Databases store microseconds, and differ in how they round the rest. They fail for distant years. */
     private static Instant kept(Instant time) {
-        return time.truncatedTo(ChronoUnit.MICROS);
+        long seconds = Math.clamp(time.getEpochSecond(), -FARTHEST.toSeconds(), FARTHEST.toSeconds());
+        return Instant.ofEpochSecond(seconds, time.getNano()).truncatedTo(ChronoUnit.MICROS);
     }
 }

@@ -12,6 +12,7 @@ import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.archive.Archive.WriteResult;
 import dev.synod.service.EventFilter;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -216,5 +217,24 @@ abstract class ArchiveContract {
         archive.settle();
 
         assertThat(archive.reached()).isEqualTo(new Position(10));
+    }
+
+    /** An error would count as a failure of the database, and keep out the writer and all other readers. */
+    @Test
+    void noFilterMakesTheDatabaseFail() {
+        var reader = filled(open(), 4).reader();
+        Optional<String> any = Optional.empty();
+        for (var odd : List.of(Optional.of("\u0000"), Optional.of("\uD800"))) {
+            assertThat(reader.after(Position.ZERO, filter(odd, any, Story.at(0), Story.at(9)), 9)).isEmpty();
+            assertThat(reader.after(Position.ZERO, filter(any, odd, Story.at(0), Story.at(9)), 9)).isEmpty();
+        }
+        assertThat(reader.after(Position.ZERO, filter(any, any, Instant.MIN, Instant.MAX), 9)).hasSize(4);
+        assertThat(reader.after(Position.ZERO, filter(any, any, Instant.MAX, Instant.MIN), 9)).isEmpty();
+    }
+
+    private static EventFilter filter(Optional<String> type, Optional<String> process, Instant from, Instant until) {
+        var none = EventFilter.ALL;
+        return new EventFilter(
+                none.topic(), type, none.key(), process, Optional.of(from), Optional.of(until), none.before());
     }
 }
