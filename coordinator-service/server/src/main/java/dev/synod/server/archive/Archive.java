@@ -35,6 +35,23 @@ public final class Archive implements AutoCloseable {
         return new Archive(settings.cluster(), ArchiveDatabase.open(settings), json);
     }
 
+    /** Marks the archive as that of these voters, unless it is marked already. */
+    void claim(VoterDisks disks) {
+        database.write(() -> {
+            database.progress().foundIfAbsent(cluster);
+            database.progress().claim(cluster, disks.text());
+            return disks;
+        });
+    }
+
+    /** Whether other voters have claimed the archive under this cluster's id. */
+    boolean isForeignTo(VoterDisks disks) {
+        return database.read(() -> database.progress().disks(cluster))
+                .map(VoterDisks::parse)
+                .filter(disks::contradicts)
+                .isPresent();
+    }
+
     /** The position up to which the ledger is archived. */
     public Position reached() {
         return new Position(database.read(() -> database.progress().position(cluster)).orElse(0L));

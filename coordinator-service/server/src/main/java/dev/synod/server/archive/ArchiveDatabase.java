@@ -200,6 +200,13 @@ final class ArchiveDatabase implements AutoCloseable {
                 and (p.round < :#{#stride.round} or (p.round = :#{#stride.round} and p.node <= :#{#stride.node}))""")
         int advance(ProgressUpdate stride);
 
+        @Modifying
+        @NativeQuery("update synod_archive_progress set disks = :disks where cluster = :cluster and disks is null")
+        void claim(String cluster, String disks);
+
+        @NativeQuery("select disks from synod_archive_progress where cluster = :cluster")
+        Optional<String> disks(String cluster);
+
         @Query("select p.position from ProgressRow p where p.cluster = :cluster")
         Optional<Long> position(String cluster);
     }

@@ -20,6 +20,9 @@ public interface ArchiveSource {
      */
     Page after(Position position, int limit);
 
+    /** Empty until this node knows them. */
+    Optional<VoterDisks> disks();
+
     /** This node's ballot if it is president. */
     Optional<ArchiveFence> presiding();
 

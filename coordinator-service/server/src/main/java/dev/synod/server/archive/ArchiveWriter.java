@@ -90,16 +90,20 @@ public final class ArchiveWriter implements AutoCloseable {
     /** Archives the next events. Returns whether there may be more right now. */
     private boolean step() {
         var fence = fence();
-        if (reached.isEmpty()) {
-            reached = Optional.of(archive.use(Archive::reached));
+        var dutyNow = fence.isPresent() ? ArchiveStatus.Duty.OURS : ArchiveStatus.Duty.ANOTHERS;
+        if (reached.isEmpty() || dutyNow != duty) {
+            var disks = source.disks();
+            if (disks.isEmpty()) {
+                return false;
+            }
+            reached = Optional.of(archive.resume(disks.get(), dutyNow));
             last.clear();
             through = reached.get();
         }
+        duty = dutyNow;
         if (fence.isEmpty()) {
-            duty = ArchiveStatus.Duty.ANOTHERS;
             return false;
         }
-        duty = ArchiveStatus.Duty.OURS;
         boolean more = source.applied().isAfter(through) && follow(fence.get(), reached.get());
         tell();
         return more;

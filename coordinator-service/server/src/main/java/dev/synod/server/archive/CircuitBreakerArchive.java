@@ -2,6 +2,7 @@ package dev.synod.server.archive;
 
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventArchive;
@@ -50,6 +51,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private final Semaphore readers = new Semaphore(READERS, true);
     private volatile Optional<Archive> archive = Optional.empty();
     private volatile Optional<String> failure = Optional.empty();
+    private volatile boolean isOwn;
     private boolean told;
 
     /** Does not connect yet. */
@@ -73,12 +75,30 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     }
 
     /**
+     * As {@link #use}: returns the archive's position, and lets readers in. Fails if the events are another cluster's.
+     */
+    Position resume(VoterDisks disks, ArchiveStatus.Duty duty) {
+        return use(open -> {
+            if (duty == ArchiveStatus.Duty.OURS) {
+                open.claim(disks);
+            }
+            isOwn = !open.isForeignTo(disks);
+            if (!isOwn) {
+                throw new IllegalStateException("it belongs to another cluster with the id '" + settings.cluster()
+                        + "', such as an earlier installation. Set synod.archive.url to another database or schema");
+            }
+            return open.reached();
+        });
+    }
+
+    /**
      * Reads the archive in the caller's thread. Any thread may call this.
      *
      * @throws ArchiveUnavailableException if the database fails, is not open yet, or has too many readers
      */
     public <T> T ask(Function<ArchiveReader, T> question) {
-        var open = archive.orElseThrow(() -> new ArchiveUnavailableException("the archive is not open yet"));
+        var open = archive.filter(_ -> isOwn)
+                .orElseThrow(() -> new ArchiveUnavailableException("the archive is not open yet"));
         awaitTurn();
         try {
             return guarded(() -> question.apply(open.reader()));

@@ -10,9 +10,11 @@ import dev.synod.node.Coordinator;
 import dev.synod.node.NodeStatus;
 import dev.synod.server.archive.ArchiveFence;
 import dev.synod.server.archive.ArchiveSource;
+import dev.synod.server.archive.VoterDisks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,6 +58,14 @@ public final class LocalLedger implements ArchiveSource {
             bytes += events.get(i).content() instanceof EventContent.Json(byte[] data) ? data.length : 0;
         }
         return events;
+    }
+
+    @Override
+    public Optional<VoterDisks> disks() {
+        var disks = new TreeMap<Integer, String>();
+        var voters = node.status().membership().configuration().voters();
+        voters.disks().forEach((voter, disk) -> disks.put(voter.number(), disk.toString()));
+        return disks.isEmpty() ? Optional.empty() : Optional.of(new VoterDisks(disks));
     }
 
     @Override

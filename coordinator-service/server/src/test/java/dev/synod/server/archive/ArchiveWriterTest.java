@@ -86,7 +86,7 @@ class ArchiveWriterTest {
         var end = new CompletableFuture<String>();
         var results = new ArrayList<CompletableFuture<String>>();
         try (var archive = new CircuitBreakerArchive(own(), Story::json)) {
-            archive.use(Archive::reached);
+            archive.resume(new ScriptedSource().disks, ArchiveStatus.Duty.OURS);
             try {
                 for (int number = 0; number < 8; number++) {
                     results.add(CompletableFuture.supplyAsync(
@@ -227,5 +227,43 @@ class ArchiveWriterTest {
 
         Optional<StampedEvent> found = guarded.ask(reader -> reader.find(Story.event(7).id()));
         assertThat(found).contains(Story.event(7));
+    }
+
+    @Test
+    void aClusterThatWasInstalledAgainNeitherReadsNorContinuesTheOldArchive() throws Exception {
+        var settings = shared();
+        var old = new ScriptedSource();
+        old.applied = 10;
+        awaitThrough(started(settings, old), 10);
+        var next = new ScriptedSource();
+        next.disks = VoterDisks.parse("1=d 2=e 3=f");
+        next.applied = 20;
+        var archive = new CircuitBreakerArchive(settings, Story::json);
+
+        try (var writer = new ArchiveWriter(archive, next)) {
+            writer.start();
+            Await.until("it fails or goes on", SOON, () -> archive.failure().isPresent() || !next.tellings.isEmpty());
+
+            assertThat(next.tellings).isEmpty();
+            assertThat(writer.status().failure()).get().asString().contains("another cluster", "synod.archive.url");
+            assertThatThrownBy(() -> archive.page(Story.topic(1), 0, EventFilter.ALL, 1))
+                    .hasMessageContaining("not open");
+        }
+        assertKept(settings, 10);
+    }
+
+    @Test
+    void aClusterKeepsItsArchiveWhenItsVotersAreReplaced() throws Exception {
+        var settings = shared();
+        var source = new ScriptedSource();
+        for (var disks : List.of("1=a 2=b 3=c", "2=b 3=c 4=d", "4=d 5=e 6=f")) {
+            source.disks = VoterDisks.parse(disks);
+            long through = source.applied + 10;
+            source.applied = through;
+            awaitThrough(started(settings, source), through);
+            close();
+        }
+
+        assertKept(settings, 30);
     }
 }

@@ -10,6 +10,7 @@ final class ScriptedSource implements ArchiveSource {
 
     volatile long applied;
     volatile long trimmed;
+    volatile VoterDisks disks = VoterDisks.parse("1=a 2=b 3=c");
     volatile Optional<ArchiveFence> presiding = Optional.of(new ArchiveFence(1, 1));
     volatile Optional<Position> told = Optional.of(Position.ZERO);
 
@@ -42,5 +43,10 @@ final class ScriptedSource implements ArchiveSource {
     public void tell(Optional<Position> through) {
         told = through;
         through.ifPresent(tellings::add);
+    }
+
+    @Override
+    public Optional<VoterDisks> disks() {
+        return Optional.of(disks);
     }
 }
