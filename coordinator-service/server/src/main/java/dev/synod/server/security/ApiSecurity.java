@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.tomcat.util.net.SSLSupport;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.JwkSetUriJwtDecoderBuilderCustomizer;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.Ssl;
@@ -36,6 +37,7 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.JwtTypeValidator;
 import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.WebAttributes;
@@ -70,6 +72,19 @@ class ApiSecurity {
                 .filter(bundles.getBundleNames()::contains)
                 .ifPresent(name -> bundles.addBundleUpdateHandler(name, certificates::renew));
         return certificates;
+    }
+
+    @Bean
+    JwkSetUriJwtDecoderBuilderCustomizer issuerKeys() {
+        return decoder -> decoder.cache(new IssuerKeys(System::nanoTime));
+    }
+
+    /** Also allows the type of access tokens. Source: RFC 9068, section 4. */
+    @Bean
+    JwtTypeValidator jwtTypes() {
+        var types = new JwtTypeValidator("JWT", "at+jwt", "application/at+jwt");
+        types.setAllowEmpty(true);
+        return types;
     }
 
     @Bean

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -40,6 +42,7 @@ final class CallerAuthentication implements AuthenticationManager {
     private final Optional<JwtDecoder> decoder;
     private final CallerCertificates certificates;
     private final VerifiedJwts verified = new VerifiedJwts();
+    private final AtomicLong minuteOfWarning = new AtomicLong(Long.MIN_VALUE);
 
     /** @param decoder verifies JWTs with the keys of their issuer; empty if none is configured */
     CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder, CallerCertificates certificates) {
@@ -145,14 +148,17 @@ final class CallerAuthentication implements AuthenticationManager {
         return new Proofs(certified(chain.getFirst()), now -> certificates.isStillValid(chain, now));
     }
 
-    private static Optional<Jwt> verify(JwtDecoder decoder, String token) {
+    private Optional<Jwt> verify(JwtDecoder decoder, String token) {
         try {
             return Optional.of(decoder.decode(token));
         } catch (BadJwtException forged) {
             return Optional.empty();
         } catch (JwtException | JwtDecoderInitializationException noKeys) {
             // The exception's message may contain the token. The message of its cause only says what cannot be reached.
-            LOG.warn("cannot fetch the keys that verify JWTs: {}", String.valueOf(noKeys.getCause()));
+            long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
+            if (minuteOfWarning.getAndSet(minute) != minute) {
+                LOG.warn("cannot fetch the keys that verify JWTs: {}", String.valueOf(noKeys.getCause()));
+            }
             throw new IssuerUnavailableException();
         }
     }

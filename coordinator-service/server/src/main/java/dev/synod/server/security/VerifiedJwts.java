@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -26,6 +27,9 @@ final class VerifiedJwts {
     private static final Duration ISSUER_TIME = Duration.ofMillis(500);
 
     static final int MOST = 4_096;
+
+    /** How many requests with unknown JWTs may wait for the issuer. They take the places of other callers. */
+    static final int MOST_WAITING = 32;
 
     /** What counts of a JWT. */
     record Claims(Optional<String> subject, Optional<Instant> expires) {
@@ -65,6 +69,7 @@ final class VerifiedJwts {
     }
 
     private final Map<TokenHash, Verified> tokens = new ConcurrentHashMap<>();
+    private final Semaphore waiting = new Semaphore(MOST_WAITING);
 
     /**
      * Returns the claims of a JWT; empty if its issuer refuses it.
@@ -79,7 +84,18 @@ final class VerifiedJwts {
         };
         return find(hash, now).or(() -> find(hash, now, KEPT_IN_OUTAGE)
                 .map(known -> known.checkAgain(now, check).join())
-                .orElseGet(check));
+                .orElseGet(() -> checkUnknown(check)));
+    }
+
+    private Optional<Claims> checkUnknown(Supplier<Optional<Claims>> check) {
+        if (!waiting.tryAcquire()) {
+            throw new IssuerUnavailableException();
+        }
+        try {
+            return check.get();
+        } finally {
+            waiting.release();
+        }
     }
 
     private void add(TokenHash hash, Claims claims, Instant now) {

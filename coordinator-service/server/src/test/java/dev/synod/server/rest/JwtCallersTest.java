@@ -6,6 +6,7 @@ import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
@@ -26,6 +27,7 @@ import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -134,6 +136,18 @@ class JwtCallersTest {
             var refused = send("nobody", with(token, acquire("billing.d"))).is(ProblemType.UNAUTHENTICATED);
             assertThat(refused.header("WWW-Authenticate").orElseThrow()).contains("invalid_token");
             assertThat(refused.response().body()).doesNotContain(token);
+        }
+    }
+
+    @Test
+    void aJwtMayHaveTheTypeOfAnAccessToken() throws Exception {
+        var claims = SignedJWT.parse(jwt(ISSUER, SUBJECT, "synod", 60)).getJWTClaimsSet();
+        for (var type : Map.of("JWT", 200, "at+jwt", 200, "logout+jwt", 401).entrySet()) {
+            var header = new JWSHeader.Builder(JWSAlgorithm.RS256).type(new JOSEObjectType(type.getKey()));
+            var token = new SignedJWT(header.build(), claims);
+            token.sign(new RSASSASigner(ISSUER.getPrivate()));
+
+            send("nobody", with(token.serialize(), to("/v1/locks/billing.e").GET())).is(type.getValue());
         }
     }
 

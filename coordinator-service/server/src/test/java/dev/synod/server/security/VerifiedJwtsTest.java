@@ -32,6 +32,17 @@ class VerifiedJwtsTest {
     }
 
     @Test
+    void onlySoManyUnknownJwtsWaitForTheIssuer() {
+        assertThatThrownBy(() -> verifyAtOnce(VerifiedJwts.MOST_WAITING + 1))
+                .isInstanceOf(IssuerUnavailableException.class);
+        assertThat(verifyAtOnce(VerifiedJwts.MOST_WAITING)).contains(CLAIMS);
+    }
+
+    private Optional<Claims> verifyAtOnce(int count) {
+        return count == 0 ? Optional.of(CLAIMS) : verified.verify(hash, NOW, () -> verifyAtOnce(count - 1));
+    }
+
+    @Test
     void keepsOnlySoMany() {
         var hashes = IntStream.range(0, 2 * VerifiedJwts.MOST).mapToObj(i -> TokenHash.shown("a.b." + i)).toList();
         hashes.forEach(each -> verified.verify(each, NOW, () -> Optional.of(CLAIMS)));
