@@ -73,6 +73,11 @@ final class PeerCertificates {
         if (stores.getTrustStore() == null) {
             throw lacks(name, "truststore"); // without it, Java would trust all public authorities
         }
+        var roots = TrustedAuthorities.of(bundle);
+        if (roots.getAcceptedIssuers().length == 0) {
+            throw new InvalidServerSettingException(BUNDLE + " is '" + name + "', in whose truststore Java finds no"
+                    + " authority. Add one with keytool -importcert, or use PEM files");
+        }
         try {
             var wanted = bundle.getKey().getAlias();
             var alias = wanted == null ? keyAlias(keys) : wanted;
@@ -82,7 +87,7 @@ final class PeerCertificates {
                     .orElse(null);
             if (keys.getKey(alias, password) instanceof PrivateKey key) {
                 var chain = Arrays.stream(keys.getCertificateChain(alias)).map(X509Certificate.class::cast).toList();
-                return new Credentials(key, chain, TrustedAuthorities.of(bundle));
+                return new Credentials(key, chain, roots);
             }
             throw lacks(name, "keystore");
         } catch (GeneralSecurityException unreadable) {
