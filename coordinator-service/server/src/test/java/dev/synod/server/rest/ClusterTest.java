@@ -124,6 +124,16 @@ class ClusterTest {
     }
 
     @Test
+    void aTransferFailsIfAnotherNodeHasTakenOver() {
+        coordinator.stands(standing(Role.FOLLOWING, Optional.of(2)));
+        coordinator.rules(done(new AdminDecision.Accepted()));
+
+        var refusal = http.post("/v1/cluster/transfer", "{\"to\":3}").is(ProblemType.MEMBER_CHANGE_REFUSED);
+
+        assertThat(refusal.text("detail")).startsWith("Node 2 presides now, not node 3.");
+    }
+
+    @Test
     void anyNodeHasThePresidencyHandedOver() {
         coordinator.stands(standing(Role.FOLLOWING, Optional.of(2)));
         coordinator.rules(done(new AdminDecision.Accepted()));

@@ -88,9 +88,19 @@ class ClusterController {
         }
         return admin.ask(new AdminRequest.Transfer(to), reason, contexts.of(request), accepted -> {
             // This node may learn of the new president a moment later than the old president did.
-            admin.await(status -> status.president().equals(to));
-            return show();
+            return admin.await(status -> status.president().equals(to)) ? show() : refuseIfAnotherPresides(successor);
         });
+    }
+
+    private Result<Cluster> refuseIfAnotherPresides(NodeId successor) {
+        NodeStatus status = coordinator.status();
+        return status.president()
+                .filter(president -> !president.equals(successor))
+                .map(other -> AdminRequests.<Cluster>refused(
+                        "node " + other + " presides now, not node " + successor
+                                + ". There was another transfer or an election. Try again",
+                        position(status)))
+                .orElseGet(this::show);
     }
 
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
