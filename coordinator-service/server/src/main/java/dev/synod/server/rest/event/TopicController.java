@@ -88,7 +88,8 @@ class TopicController {
     @RequiresRight(Operation.DELETE_TOPICS)
     @ApiOperation(
             description = "Deletes a topic with its events and cursors. If the topic is used again, its sequences "
-                    + "continue. Succeeds also if there is no such topic.",
+                    + "continue. Succeeds also if there is no such topic. An archive keeps the events that it has "
+                    + "already, and they can still be read; it does not get the others.",
             status = 204,
             problems = ProblemType.FORBIDDEN)
     Result<Result.Done> delete(@PathVariable String topic, HttpServletRequest request) {
