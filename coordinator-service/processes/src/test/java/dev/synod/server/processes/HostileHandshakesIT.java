@@ -41,8 +41,8 @@ class HostileHandshakesIT {
         try (var node = start(directory)) {
             node.awaitReady(ClusterOfProcesses.START);
 
-            assertThat(answerAfterHandshakes(1)).startsWith("HTTP/1.1 404");
-            assertThat(answerAfterHandshakes(2)).isEmpty();
+            assertThat(answerAfterHandshakes("TLSv1.2", 1)).startsWith("HTTP/1.1 404");
+            assertThat(answerAfterHandshakes("TLSv1.2", 2)).isEmpty();
         }
     }
 
@@ -69,15 +69,51 @@ class HostileHandshakesIT {
         }
     }
 
-    /** One full record. Source: RFC 8446, sections 4.1.2 and 4.2.4. */
+    /** The JDK keeps each of them until the connection ends. */
+    @Test
+    void aClientCannotUpdateItsKeysWithoutEnd(@TempDir Path directory) throws IOException, GeneralSecurityException {
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+
+            assertThat(answerAfterHandshakes("TLSv1.3", 10)).startsWith("HTTP/1.1 404");
+            assertThat(answerAfterHandshakes("TLSv1.3", 200)).isEmpty();
+        }
+    }
+
+    /** The session would keep these lists, when the handshake no longer counts. */
+    @Test
+    void aHelloWithThousandsOfSchemesOrALongNameIsRefused(@TempDir Path directory) throws IOException {
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+
+            assertThat(goesOn("0032" + sized(sized("0403".repeat(50))))).isTrue();
+            assertThat(goesOn("0032" + sized(sized("0403".repeat(7_000))))).isFalse();
+            assertThat(goesOn("0000" + sized(sized("00" + sized("61") + "01" + sized("61"))))).isTrue();
+            assertThat(goesOn("0000" + sized(sized("00" + sized("61") + "01" + sized("61".repeat(9_000)))))).isFalse();
+        }
+    }
+
+    private boolean goesOn(String extension) throws IOException {
+        try (var stranger = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            stranger.setSoTimeout(30_000);
+            stranger.getOutputStream().write(hello(extension));
+            return stranger.getInputStream().readNBytes(300).length == 300; // more than a hello and an alert
+        }
+    }
+
     private static byte[] helloWithAuthorities() {
-        var random = "09".repeat(32);
         var issuer = HexFormat.of().formatHex(new X500Principal("CN=nodes").getEncoded());
+        return hello("002f" + sized(sized(sized("3000").repeat(4_000) + sized(issuer))));
+    }
+
+    /** One record. Source: RFC 8446, sections 4.1.2 and 4.2.4. */
+    private static byte[] hello(String extension) {
+        var random = "09".repeat(32);
         var extensions = "002b0003020304" // TLS 1.3
                 + "000a00060004001d0017" // X25519 and P-256
                 + "000d000400020403" // ECDSA
                 + "0033" + sized(sized("001d" + sized(random)))
-                + "002f" + sized(sized(sized("3000").repeat(4_000) + sized(issuer)));
+                + extension;
         var hello = "0303" + random + "00" + sized("1301") + "0100" + sized(extensions);
         return HexFormat.of().parseHex("160303" + sized("0100" + sized(hello)));
     }
@@ -102,22 +138,23 @@ class HostileHandshakesIT {
         return new InstanceProcess(directory.resolve("node.log"), operations, List.of("-Xmx64m"), settings).start();
     }
 
-    /** Empty if the server ends the connection. */
-    private String answerAfterHandshakes(int times) throws IOException, GeneralSecurityException {
-        var context = SSLContext.getInstance("TLSv1.2");
+    /** Empty if the server ends the connection. With TLS 1.3, each later handshake is a KeyUpdate. */
+    private String answerAfterHandshakes(String protocol, int times) throws IOException, GeneralSecurityException {
+        var context = SSLContext.getInstance(protocol);
         var trusted = Authority.credentials(authority.certificate("client"), authority).roots();
         context.init(null, new TrustManager[] {trusted}, null);
         try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
             socket.setSoTimeout(30_000);
-            for (int time = 0; time < times; time++) {
-                socket.startHandshake();
-            }
-            return ask(socket);
+            socket.startHandshake();
+            return ask(socket, times - 1);
         }
     }
 
-    private static String ask(SSLSocket socket) throws SocketTimeoutException {
+    private static String ask(SSLSocket socket, int moreHandshakes) throws SocketTimeoutException {
         try {
+            for (int time = 0; time < moreHandshakes; time++) {
+                socket.startHandshake();
+            }
             socket.getOutputStream().write(REQUEST);
             return new String(socket.getInputStream().readNBytes(12), US_ASCII);
         } catch (SocketTimeoutException silent) {

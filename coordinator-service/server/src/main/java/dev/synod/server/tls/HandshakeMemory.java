@@ -1,14 +1,14 @@
 package dev.synod.server.tls;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Limits the heap that the unfinished handshakes of one port take. The JDK keeps all that it has parsed, and a stranger
- * can send thousands of tiny key shares or names. The largest handshake makes room. Any thread may call this class.
+ * can send thousands of tiny key shares or names. Large and old handshakes make room. Any thread may call this.
  *
  * @param <C> a connection
  */
@@ -17,7 +17,7 @@ public final class HandshakeMemory<C> {
     /** The most that was measured: 1 MB for a message of 32 KB. */
     private static final int HEAP_PER_BYTE = 32;
 
-    private final Map<C, Long> received = new LinkedHashMap<>();
+    private final SequencedMap<C, Long> received = new LinkedHashMap<>();
     private final long most;
     private long total;
 
@@ -30,16 +30,34 @@ public final class HandshakeMemory<C> {
         this.most = most;
     }
 
-    /** Counts bytes of a handshake. Returns the connection that the caller must close, which may be this one. */
-    public synchronized Optional<C> add(C connection, long bytes) {
+    /** Counts bytes of a handshake. Returns the connections that the caller must close, which may include this one. */
+    public synchronized List<C> add(C connection, long bytes) {
         received.merge(connection, bytes, Long::sum);
         total += bytes;
-        if (total <= most) {
-            return Optional.empty();
+        var closed = new ArrayList<C>();
+        while (total > most) {
+            closed.add(costliest());
+            remove(closed.getLast());
         }
-        var largest = Collections.max(received.entrySet(), Map.Entry.comparingByValue()).getKey();
-        remove(largest); // it has at least as many bytes as were added
-        return Optional.of(largest);
+        return closed;
+    }
+
+    /**
+     * By size times age, counted in later handshakes. By size alone, many small ones that stall would keep out all
+     * larger ones. By age alone, a few large ones would close all others.
+     */
+    private C costliest() {
+        var found = received.firstEntry().getKey();
+        long highest = 0;
+        long age = received.size();
+        for (var handshake : received.entrySet()) {
+            long cost = handshake.getValue() * age--;
+            if (cost > highest) {
+                highest = cost;
+                found = handshake.getKey();
+            }
+        }
+        return found;
     }
 
     /** Forgets a handshake that has succeeded or failed. */

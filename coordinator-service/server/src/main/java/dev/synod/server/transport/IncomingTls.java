@@ -47,7 +47,7 @@ final class IncomingTls extends SslHandler {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
         if (!handshakeFuture().isDone() && message instanceof ByteBuf bytes) {
-            memory.add(context.channel(), bytes.readableBytes()).ifPresent(IncomingTls::drop);
+            memory.add(context.channel(), bytes.readableBytes()).forEach(IncomingTls::drop);
         }
         super.channelRead(context, message);
     }

@@ -66,7 +66,8 @@ final class PeerServer {
     /** Begins to read a new connection. The oldest stranger makes room for it, so that members still get in. */
     void opened(Channel channel) {
         var stream = new IncomingStream(transport, this);
-        channel.pipeline().addLast(new TlsDetection(transport, stream, handshakes, memory));
+        channel.pipeline().addLast(
+                new TlsDetection(transport, stream, engine -> new IncomingTls(engine, channel, handshakes, memory)));
         stream.attach(channel, Optional.empty());
         strangers.add(stream);
         var _ = channel.closeFuture().addListener(_ -> strangers.remove(stream));

@@ -1,14 +1,12 @@
 package dev.synod.server.transport;
 
-import dev.synod.server.tls.HandshakeMemory;
-import dev.synod.server.tls.Handshakes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +24,12 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
 
     private final TransportContext transport;
     private final IncomingStream stream;
-    private final Handshakes handshakes;
-    private final HandshakeMemory<Channel> memory;
+    private final Function<SSLEngine, IncomingTls> handlers;
 
-    TlsDetection(
-            TransportContext transport, IncomingStream stream, Handshakes handshakes, HandshakeMemory<Channel> memory) {
+    TlsDetection(TransportContext transport, IncomingStream stream, Function<SSLEngine, IncomingTls> handlers) {
         this.transport = transport;
         this.stream = stream;
-        this.handshakes = handshakes;
-        this.memory = memory;
+        this.handlers = handlers;
     }
 
     @Override
@@ -43,8 +38,7 @@ final class TlsDetection extends ChannelInboundHandlerAdapter {
             boolean speaksTls = bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
             var tls = speaksTls ? transport.settings().security().incoming() : Optional.<SSLEngine>empty();
             if (tls.isPresent()) {
-                var handler = new IncomingTls(tls.get(), context.channel(), handshakes, memory);
-                context.pipeline().addAfter(context.name(), "tls", handler);
+                context.pipeline().addAfter(context.name(), "tls", handlers.apply(tls.get()));
             } else if (!speaksTls && !mayBeNode(bytes)) {
                 stream.disconnect(); // a health checker or a browser, for which no setting of Synod would help
             } else if (transport.guard().isPresent()) {

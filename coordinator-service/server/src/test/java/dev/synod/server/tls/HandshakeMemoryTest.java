@@ -9,13 +9,22 @@ class HandshakeMemoryTest {
     private final HandshakeMemory<String> memory = new HandshakeMemory<>(100);
 
     @Test
-    void theLargestHandshakeMakesRoom() {
-        assertThat(memory.add("client", 40)).isEmpty();
-        assertThat(memory.add("stranger", 30)).isEmpty();
-        assertThat(memory.add("stranger", 30)).isEmpty();
+    void aLargeHandshakeMakesRoomBeforeAnOlderSmallOne() {
+        assertThat(memory.add("client", 20)).isEmpty();
+        assertThat(memory.add("stranger", 40)).isEmpty();
+        assertThat(memory.add("stranger", 40)).isEmpty();
 
-        assertThat(memory.add("next", 1)).contains("stranger");
-        assertThat(memory.add("next", 59)).isEmpty();
+        assertThat(memory.add("next", 1)).containsExactly("stranger");
+        assertThat(memory.add("next", 79)).isEmpty();
+    }
+
+    @Test
+    void smallHandshakesThatStallDoNotKeepOutALargerOne() {
+        for (int number = 0; number < 20; number++) {
+            assertThat(memory.add("stalled-" + number, 5)).isEmpty();
+        }
+
+        assertThat(memory.add("client", 15)).containsExactly("stalled-0", "stalled-1", "stalled-2");
     }
 
     @Test

@@ -4,7 +4,9 @@ import dev.synod.server.tls.HandshakeMemory;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SecureNioChannel;
@@ -12,6 +14,12 @@ import org.apache.tomcat.util.net.SocketBufferHandler;
 
 /** Tomcat's connection with TLS, which counts the bytes of its handshake in a {@link HandshakeMemory}. */
 final class MeteredTlsChannel extends SecureNioChannel {
+
+    /** A session keeps these lists of the hello, also when its handshake no longer counts. */
+    private static final int MOST_SIGNATURE_SCHEMES = 128;
+
+    private static final int MOST_SERVER_NAMES = 2;
+    private static final int LONGEST_SERVER_NAME = 255;
 
     private final HandshakeMemory<NioSocketWrapper> memory;
 
@@ -22,25 +30,42 @@ final class MeteredTlsChannel extends SecureNioChannel {
 
     @Override
     protected SSLEngineResult handshakeUnwrap(boolean mayRead) throws IOException {
-        var connection = socketWrapper; // a closed channel may forget it
+        var connection = socketWrapper; // another thread may close this channel, which then forgets both
+        var engine = sslEngine;
+        if (connection == null || engine == null) {
+            throw new ClosedChannelException();
+        }
         if (mayRead && sc.read(netInBuffer) < 0) {
             throw new EOFException("the client has left during the handshake");
         }
         int arrived = netInBuffer.position();
         var result = super.handshakeUnwrap(false);
-        memory.add(connection, arrived - netInBuffer.position()).ifPresent(NioSocketWrapper::close);
+        memory.add(connection, arrived - netInBuffer.position()).forEach(NioSocketWrapper::close);
         if (connection.isClosed()) {
             memory.remove(connection);
             throw new ClosedChannelException();
         }
+        if (engine.getHandshakeSession() instanceof ExtendedSSLSession session && isLarge(session)) {
+            session.invalidate(); // a resumed one is in the cache
+            throw new SSLHandshakeException("the hello has too many signature schemes or server names");
+        }
         return result;
+    }
+
+    private static boolean isLarge(ExtendedSSLSession session) {
+        var names = session.getRequestedServerNames();
+        return session.getPeerSupportedSignatureAlgorithms().length > MOST_SIGNATURE_SCHEMES
+                || names.size() > MOST_SERVER_NAMES
+                || names.stream().anyMatch(name -> name.getEncoded().length > LONGEST_SERVER_NAME);
     }
 
     @Override
     public int handshake(boolean mayRead, boolean mayWrite) throws IOException {
         int waitsFor = super.handshake(mayRead, mayWrite);
-        if (isHandshakeComplete()) {
+        var engine = sslEngine;
+        if (isHandshakeComplete() && engine != null && !(engine instanceof EstablishedEngine)) {
             memory.remove(socketWrapper);
+            sslEngine = new EstablishedEngine(engine);
         }
         return waitsFor;
     }
