@@ -80,6 +80,25 @@ class HostileHandshakesIT {
         }
     }
 
+    /** The answers to one such record take 3 MB. */
+    @Test
+    void norCanItHideUpdatesInItsLastRecord(@TempDir Path directory) throws IOException, GeneralSecurityException {
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+
+            assertThat(bytesAfterHiddenUpdates(50)).isEqualTo(1_000);
+            assertThat(bytesAfterHiddenUpdates(3_000)).isLessThan(1_000);
+        }
+    }
+
+    private int bytesAfterHiddenUpdates(int count) throws IOException, GeneralSecurityException {
+        try (var stranger = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            stranger.setSoTimeout(30_000);
+            new RawHandshake(stranger).run(hello(""), "1800000101".repeat(count));
+            return stranger.getInputStream().readNBytes(1_000).length;
+        }
+    }
+
     /** The session would keep these lists, when the handshake no longer counts. */
     @Test
     void aHelloWithThousandsOfSchemesOrALongNameIsRefused(@TempDir Path directory) throws IOException {
@@ -88,8 +107,8 @@ class HostileHandshakesIT {
 
             assertThat(goesOn("0032" + sized(sized("0403".repeat(50))))).isTrue();
             assertThat(goesOn("0032" + sized(sized("0403".repeat(7_000))))).isFalse();
-            assertThat(goesOn("0000" + sized(sized("00" + sized("61") + "01" + sized("61"))))).isTrue();
-            assertThat(goesOn("0000" + sized(sized("00" + sized("61") + "01" + sized("61".repeat(9_000)))))).isFalse();
+            assertThat(goesOn("0000" + sized(sized("01" + sized("61"))))).isTrue();
+            assertThat(goesOn("0000" + sized(sized("01" + sized("61".repeat(9_000)))))).isFalse();
         }
     }
 
@@ -112,7 +131,7 @@ class HostileHandshakesIT {
         var extensions = "002b0003020304" // TLS 1.3
                 + "000a00060004001d0017" // X25519 and P-256
                 + "000d000400020403" // ECDSA
-                + "0033" + sized(sized("001d" + sized(random)))
+                + "0033" + sized(sized("001d" + sized(RawHandshake.KEY_SHARE)))
                 + extension;
         var hello = "0303" + random + "00" + sized("1301") + "0100" + sized(extensions);
         return HexFormat.of().parseHex("160303" + sized("0100" + sized(hello)));
