@@ -31,6 +31,9 @@ final class VerifiedJwts {
     /** How many requests with unknown JWTs may wait for the issuer. They take the places of other callers. */
     static final int MOST_WAITING = 32;
 
+    /** How long further ones wait for their turn: enough for a burst while a healthy issuer answers. */
+    private static final Duration FOR_A_TURN = Duration.ofSeconds(2);
+
     /** What counts of a JWT. */
     record Claims(Optional<String> subject, Optional<Instant> expires) {
 
@@ -88,13 +91,22 @@ final class VerifiedJwts {
     }
 
     private Optional<Claims> checkUnknown(Supplier<Optional<Claims>> check) {
-        if (!waiting.tryAcquire()) {
+        if (!awaitTurn()) {
             throw new IssuerUnavailableException();
         }
         try {
             return check.get();
         } finally {
             waiting.release();
+        }
+    }
+
+    private boolean awaitTurn() {
+        try {
+            return waiting.tryAcquire(FOR_A_TURN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
