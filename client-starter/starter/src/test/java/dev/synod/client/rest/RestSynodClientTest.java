@@ -347,7 +347,7 @@ class RestSynodClientTest {
     @Test
     void whereNobodyCanKnowWhatTheThreadHasHeardItIsAskedAgainWithoutThat() {
         CausalContextHolder.learn(CausalContext.parse("lamport=4;q@1=2"));
-        var told = "Synod-Context the context knows of event 2 of q@1, which has published 1.";
+        var told = "Synod-Context knows of event 2 of q@1, which has published 1.";
         script.add(new Reply(400, problem(ProblemType.INVALID_REQUEST).body.replace("\"d\"", '"' + told + '"')));
         script.add(new Reply(201, SESSION));
 

@@ -101,7 +101,7 @@ public final class ProcessTable {
     public Optional<String> objection(CausalContext told, Predicate<String> isOpen) {
         long time = Math.max(told.lamport().time(), told.vector().floor());
         if (time > MOST_TOLD) {
-            return Optional.of("the context has the Lamport time " + time + "; the largest allowed is " + MOST_TOLD);
+            return Optional.of("has the Lamport time " + time + "; the largest allowed is " + MOST_TOLD);
         }
         return objection(told.vector(), isOpen);
     }
@@ -113,7 +113,7 @@ public final class ProcessTable {
             PublisherEntry publisher = publishers.get(process);
             long published = publisher == null ? 0 : publisher.published();
             if (objection.isEmpty() && count > published && (publisher != null || isOpen.test(process))) {
-                objection.append("the context knows of event ").append(count).append(" of ").append(process)
+                objection.append("knows of event ").append(count).append(" of ").append(process)
                         .append(", which has published ").append(published);
             }
         });
