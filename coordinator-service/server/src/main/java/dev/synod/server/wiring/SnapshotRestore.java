@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import dev.synod.api.Generations;
 import dev.synod.node.Snapshot;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
@@ -22,8 +23,8 @@ import java.util.List;
 /** Creates a new cluster's node from a snapshot of another cluster. */
 public final class SnapshotRestore implements SnapshotTools {
 
-    /** More slots than any cluster can choose after its last backup: a million per second for eleven days. */
-    private static final long ABOVE = 1_000_000_000_000L;
+    /** Keeps the new cluster's tokens below 2^53, so that each JSON parser reads them exactly. */
+    private static final long LARGEST_TOKEN = 9_000 * Generations.LENGTH;
 
     @Override
     public long check(byte[] snapshot) throws Refusal {
@@ -51,7 +52,7 @@ public final class SnapshotRestore implements SnapshotTools {
                         + ", but this release supports only " + FeatureLevel.NEWEST
                         + ". Use the release of that cluster");
             }
-            var through = new Slot(contents.through().number() + ABOVE);
+            var through = inNextGeneration(contents.through(), wanted.above());
             var raised = contents.raised(through, Configuration.founding(members.texts()));
             found(wanted.directory(), new Identity(wanted.cluster(), node), raised);
             return through.number();
@@ -67,6 +68,16 @@ public final class SnapshotRestore implements SnapshotTools {
             var sentence = String.valueOf(refused.getMessage()).replace("synod.node.data-dir", "--data-dir");
             throw new Refusal(sentence, refused);
         }
+    }
+
+    /** Each token of one generation gives the same slot, so the nodes agree also if they were given different ones. */
+    private static Slot inNextGeneration(Slot last, long token) {
+        if (token < 0 || token > LARGEST_TOKEN) {
+            throw new InvalidServerSettingException(
+                    "--above must be a fencing token from 0 to " + LARGEST_TOKEN + ", not " + token);
+        }
+        long skipped = Math.max(0, Generations.of(token) - Generations.of(last.number()));
+        return last.plus((skipped + 1) * Generations.LENGTH);
     }
 
     private static void found(Path directory, Identity identity, SnapshotContents contents) {

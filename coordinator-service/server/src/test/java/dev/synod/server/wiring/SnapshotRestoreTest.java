@@ -3,6 +3,7 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.Generations;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
@@ -31,7 +32,7 @@ class SnapshotRestoreTest {
         var metadata = SnapshotMetadata.of(Configuration.founding(members).raisedTo(level));
         var file = directory.resolve("cluster.snapshot");
         Files.write(file, SnapshotCodec.encode(new SnapshotContents(metadata, new CoordinationState())));
-        return new Wanted(file, directory.resolve("data"), "fresh", 1, "1=a:7172");
+        return new Wanted(file, directory.resolve("data"), "fresh", 1, "1=a:7172", 0);
     }
 
     @ParameterizedTest
@@ -40,7 +41,7 @@ class SnapshotRestoreTest {
         var first = snapshotOfLevel(FeatureLevel.NEWEST);
         new SnapshotRestore().restore(first);
 
-        var second = new Wanted(first.file(), first.directory(), cluster, node, node + "=a:7172");
+        var second = new Wanted(first.file(), first.directory(), cluster, node, node + "=a:7172", 0);
         assertThatThrownBy(() -> new SnapshotRestore().restore(second))
                 .hasMessageEndingWith("already belongs to node 1. Set --data-dir to an empty or a new directory");
     }
@@ -49,7 +50,7 @@ class SnapshotRestoreTest {
     void aMissingFileIsRefusedInWords() {
         var file = directory.resolve("mistyped.snapshot");
 
-        assertThatThrownBy(() -> new SnapshotRestore().restore(new Wanted(file, directory, "fresh", 1, "1=a:7172")))
+        assertThatThrownBy(() -> new SnapshotRestore().restore(new Wanted(file, directory, "fresh", 1, "1=a:7172", 0)))
                 .hasMessage(file + " does not exist. Name a file that synod snapshot has written");
     }
 
@@ -62,5 +63,20 @@ class SnapshotRestoreTest {
                 .hasMessageContaining("feature level " + (FeatureLevel.NEWEST + 1))
                 .hasMessageContaining("Use the release of that cluster");
         assertThat(new SnapshotRestore().check(Files.readAllBytes(newer.file()))).isZero();
+    }
+
+    private long restoreAbove(long token) throws Exception {
+        var file = snapshotOfLevel(FeatureLevel.NEWEST).file();
+        return new SnapshotRestore().restore(new Wanted(file, directory.resolve("" + token), "c", 1, "1=a:1", token));
+    }
+
+    @Test
+    void aSecondRestoreOfOneFileBeginsAboveAllTokensOfTheFirst() throws Exception {
+        long first = restoreAbove(0);
+
+        assertThat(restoreAbove(17)).isEqualTo(first);
+        assertThat(restoreAbove(first)).isEqualTo(restoreAbove(first + 5_000)).isEqualTo(2 * Generations.LENGTH);
+        assertThatThrownBy(() -> restoreAbove(Long.MAX_VALUE)).hasMessageStartingWith("--above must be");
+        assertThatThrownBy(() -> restoreAbove(-1)).hasMessageStartingWith("--above must be");
     }
 }

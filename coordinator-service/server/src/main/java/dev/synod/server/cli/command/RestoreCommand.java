@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
                     + "with the same file, the same cluster id and the same members. Then start the nodes with these "
                     + "settings.",
             "",
-            "The new cluster's slots begin far above the snapshot's, so that no fencing token is issued twice. "
+            "The new cluster's slots begin far above the snapshot's, and so do its fencing tokens. "
                     + "Never start the old cluster again: the new one does not know what the old one granted after the "
                     + "snapshot."
         },
@@ -61,6 +61,14 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "all nodes of the new cluster, as 1=host:7172,2=host:7172,3=host:7172")
     private String members = "";
 
+    @Option(
+            names = "--above",
+            paramLabel = "TOKEN",
+            description = "any fencing token that the last cluster has issued, or the slot that its restore printed. "
+                    + "Give it for each node if the snapshot is older than that cluster, as when you restore a file "
+                    + "a second time. Otherwise the tokens repeat")
+    private long above;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -71,9 +79,11 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            long through = backups.restore(new SnapshotTools.Wanted(file, directory, cluster, node, members));
+            long through = backups.restore(new SnapshotTools.Wanted(file, directory, cluster, node, members, above));
             spec.commandLine().getOut().println("""
-                    node %d of cluster %s is created in %s. Its slots begin after %d. Start it with
+                    node %d of cluster %s is created in %s. Its slots begin after %d.
+                    If an earlier restore has led to tokens that large, restore all nodes again with --above.
+                    Start the node with
                       synod server --synod.cluster.id=%s --synod.node.id=%d --synod.node.data-dir=%s \\
                           --synod.cluster.members=%s"""
                     .formatted(node, cluster, directory, through,

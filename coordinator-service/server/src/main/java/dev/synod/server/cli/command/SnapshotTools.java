@@ -16,8 +16,9 @@ public interface SnapshotTools {
      *
      * @param file the snapshot, the same for all nodes of the new cluster
      * @param members in the form of {@code synod.cluster.members}
+     * @param above a fencing token of the cluster that ran last; 0 if the snapshot is of that cluster
      */
-    record Wanted(Path file, Path directory, String cluster, int node, String members) {}
+    record Wanted(Path file, Path directory, String cluster, int node, String members, long above) {}
 
     /** A snapshot cannot be used. The message is one sentence that says what to change. */
     final class Refusal extends Exception {
