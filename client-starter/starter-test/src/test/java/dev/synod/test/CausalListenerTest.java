@@ -355,7 +355,38 @@ class CausalListenerTest {
         }
     }
 
-    /** As after the cluster was restored from a backup that lacks the events 3 to 5. */
+    @Test
+    void eventsThatTheDatabaseHasLostAreDeliveredAgain() {
+        try (var town = new Town(DATABASE, "synod.client.listener.skip-after=1")) {
+            var session = town.session("a");
+            town.starts("one");
+            town.publish(session, 5);
+
+            town.setDatabaseBack(2);
+            town.publish(session, 1);
+            town.advance(MINUTE);
+
+            assertThat(town.booked()).isEqualTo(upTo(6));
+        }
+    }
+
+    /** The process cannot know that it is still the same cluster. */
+    @Test
+    void aMoveThatWasPutOffEndsWithItsLead() {
+        try (var town = new Town(CLUSTER)) {
+            var one = town.starts("one");
+            one.meanwhile(event -> one.meanwhile(again -> {}).cutOff());
+            town.publish(town.session("a"), 1);
+            town.advance(MINUTE);
+
+            one.reconnect();
+            town.advance(MINUTE);
+
+            assertThat(town.booked()).containsExactly(1L, 1L);
+        }
+    }
+
+    /** As after the cluster was installed again. */
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void aCursorBeyondItsTopicStopsTheListenerUntilItIsCorrected(CapturedOutput output) {

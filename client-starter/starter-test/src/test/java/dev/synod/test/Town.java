@@ -232,6 +232,12 @@ final class Town implements AutoCloseable {
         books.update("update synod_cursor set passed = ?", sequence);
     }
 
+    /** The database loses all that came after this event, as in a failover to a replica that was behind. */
+    void setDatabaseBack(long sequence) {
+        moveCursorsInDatabase(sequence);
+        books.update("delete from booking where sequence > ?", sequence);
+    }
+
     void advance(Duration time) {
         timers.advance(time);
     }

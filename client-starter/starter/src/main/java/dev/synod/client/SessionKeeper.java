@@ -1,8 +1,10 @@
 package dev.synod.client;
 
 import dev.synod.api.DurationText;
+import dev.synod.api.Generations;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
+import dev.synod.api.Session;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     /** Whether somebody has asked for the first session since the start or close. */
     private boolean isOpening;
     private long confirmed;
+    private volatile long openedPosition;
     private volatile String lastFailure = "no answer yet";
     private volatile boolean hasKeepAliveFailed;
 
@@ -72,6 +75,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         notifier = new SerialExecutor(executor);
         pauses = new PauseDetector(timers, Duration.ofMillis(500));
         pauses.onPause(length -> look());
+        client.onPosition(this::endIfRestored);
     }
 
     /**
@@ -193,6 +197,15 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         look();
     }
 
+    /** A restored cluster may know the session, but not what it has released, read or published since the backup. */
+    private void endIfRestored(long position) {
+        var now = active; // read first: it is written last
+        if (now.isPresent() && Generations.isLater(position, openedPosition)) {
+            LOG.warn("the cluster was restored from a backup, so the session {} is given up", now.get().session());
+            ended(now.get());
+        }
+    }
+
     /** Tries to open the session until it succeeds or the session is no longer wanted. */
     private void open(CompletableFuture<ActiveSession> wanted, Duration pause) {
         if (!isWanted(wanted)) {
@@ -206,9 +219,9 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                     Optional.of(DurationText.format(settings.ttl())),
                     Optional.of(metadata));
             // A new key for each attempt: the session of an earlier attempt may be nearly over.
-            var session = client.open(request, UUID.randomUUID().toString()).id();
+            var session = client.open(request, UUID.randomUUID().toString());
             // If that took long, the session could already be over when counted from the first request.
-            begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session));
+            begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session.id()));
         } catch (RuntimeException e) {
             lastFailure = describe(e);
             LOG.debug("no session yet: {}", lastFailure);
@@ -238,15 +251,16 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         return sent;
     }
 
-    private void begin(CompletableFuture<ActiveSession> wanted, String session, long sent) {
-        var begun = live(session, deadline(sent));
+    private void begin(CompletableFuture<ActiveSession> wanted, Session session, long sent) {
+        var begun = live(session.id(), deadline(sent));
         synchronized (lock) {
             if (!isWanted(wanted)) {
-                executor.execute(() -> closeQuietly(session));
+                executor.execute(() -> closeQuietly(session.id()));
                 return;
             }
             confirmed = sent;
             hasKeepAliveFailed = false;
+            openedPosition = session.openedPosition();
             active = Optional.of(begun);
             tell(State.SAFE);
         }
@@ -381,7 +395,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     /** Spares others the rest of the TTL. After an outage that is all of it, since a new president counts again. */
     private void closeLost(String session, CompletableFuture<ActiveSession> next) {
         if (!closeQuietly(session)) {
-            var unused = next.thenRunAsync(() -> closeQuietly(session), executor);
+            Consumer<ActiveSession> again = begun -> {
+                if (!begun.session().equals(session)) { // a cluster that was installed again can repeat the id
+                    closeQuietly(session);
+                }
+            };
+            var unused = next.thenAcceptAsync(again, executor);
         }
     }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * The requests of Synod's API, one method each. Each method waits for the answer. If the API allows a request to be
@@ -83,4 +84,10 @@ public interface SynodClient {
     Cursor moveCursor(String topic, String consumer, long sequence);
 
     Relation relation(String event, String other);
+
+    /**
+     * Calls the listener with the ledger position of each successful answer, before its request returns. That is how a
+     * process notices a restore. A client that wraps another one must pass this on.
+     */
+    default void onPosition(LongConsumer listener) {}
 }

@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import java.util.Optional;
@@ -57,6 +58,32 @@ public record TopicBounds(Events events, String topic) {
             }
             return true;
         }
+    }
+
+    /**
+     * The last sequence up to {@code passed} whose event is older than each restore since the position {@code before}.
+     * If deleted events hide it, the result is before a deleted event, so that a reader learns of the gap.
+     */
+    public long lastBeforeRestore(long before, long passed) {
+        long atLeast = 0;
+        long atMost = passed;
+        boolean isDeleted = false;
+        long guess = passed;
+        while (atLeast < atMost) {
+            try {
+                if (after(guess - 1).filter(event -> !Generations.isLater(event.position(), before)).isPresent()) {
+                    atLeast = guess;
+                    isDeleted = false;
+                } else {
+                    atMost = guess - 1;
+                }
+            } catch (SynodException.Refused refused) {
+                atLeast = Math.min(atMost, Math.max(guess, firstKept(refused) - 1));
+                isDeleted = true;
+            }
+            guess = atMost - (atMost - atLeast) / 2;
+        }
+        return isDeleted && atLeast < passed ? atLeast - 1 : atLeast;
     }
 
     /** The first event that is kept, if the refusal says that earlier ones are deleted. Throws any other refusal. */

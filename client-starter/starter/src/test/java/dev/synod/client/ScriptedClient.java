@@ -55,7 +55,8 @@ class ScriptedClient implements SynodClient {
     /** The holds of all requests to acquire a lock. */
     final List<Session.HeldLock> wanted = new ArrayList<>();
 
-    private int sessions;
+    /** How many sessions were opened. The next id follows from it. */
+    int openedSessions;
 
     static SynodException.Refused refused(ProblemType type) {
         return new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
@@ -121,13 +122,13 @@ class ScriptedClient implements SynodClient {
         if (isSilent) {
             throw new SynodException.Unavailable("silent");
         }
-        sessions++;
-        asked.add("open s" + sessions);
+        openedSessions++;
+        asked.add("open s" + openedSessions);
         var next = opens.poll();
         if (next != null) {
             next.run();
         }
-        return session("s" + sessions);
+        return session("s" + openedSessions);
     }
 
     @Override

@@ -108,6 +108,18 @@ class SessionKeeperTest {
         assertThat(lost).hasSize(1);
     }
 
+    /** As after the cluster was installed again. */
+    @Test
+    void aNewSessionWithTheIdOfTheLostOneIsNotClosed() {
+        client.isSilent = true;
+        timers.advance(Duration.ofSeconds(12));
+        client.openedSessions = 0;
+        client.isSilent = false;
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(client.asked).containsExactly("open s1", "close s1", "open s1");
+    }
+
     @Test
     void aKeepAliveThatIsAnsweredLateProlongsFromWhenItWasSent() {
         client.keepAlives.add(() -> {

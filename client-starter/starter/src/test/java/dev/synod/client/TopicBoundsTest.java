@@ -2,6 +2,7 @@ package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.Generations;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalStamp;
@@ -38,18 +39,46 @@ class TopicBoundsTest {
         assertThat(topic.latest()).isBetween(last, topic.last);
     }
 
+    @Test
+    void findsTheLastEventThatABackupHad() {
+        for (int inBackup = 0; inBackup <= 12; inBackup++) {
+            for (int passed = 0; passed < 20; passed++) {
+                assertThat(new Topic(12, 12, 0).lastBeforeRestore(inBackup, passed))
+                        .as("%d in the backup, %d passed", inBackup, passed)
+                        .isEqualTo(Math.min(inBackup, passed));
+            }
+        }
+    }
+
+    /** The events 1 to 90 are deleted, so a reader that goes on after 89 or earlier learns of a gap. */
+    @ParameterizedTest
+    @CsvSource({"95, 98, 95", "91, 5000000, 91", "50, 98, 89", "90, 98, 89", "50, 70, 70", "90, 90, 90"})
+    void deletedEventsThatMayBeNewAreNotPassedSilently(long inBackup, long passed, long expected) {
+        assertThat(new Topic(100, 10, 0).lastBeforeRestore(inBackup, passed)).isEqualTo(expected);
+    }
+
     /** Has three events on each page, and gets {@code growth} new ones before each request. */
     private static final class Topic implements Events {
 
         private final long kept;
         private final long growth;
         private long last;
+        private long inBackup;
         private int requests;
 
         Topic(long last, long kept, long growth) {
             this.last = last;
             this.kept = kept;
             this.growth = growth;
+        }
+
+        long lastBeforeRestore(long inBackup, long passed) {
+            this.inBackup = inBackup;
+            return new TopicBounds(this, "orders").lastBeforeRestore(3, passed);
+        }
+
+        private long position(long sequence) {
+            return sequence > inBackup ? Generations.LENGTH + sequence : sequence;
         }
 
         long latest() {
@@ -71,8 +100,8 @@ class TopicBoundsTest {
             }
             var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
             return LongStream.rangeClosed(sequence + 1, Math.min(last, sequence + 3))
-                    .mapToObj(at ->
-                            new Event("app:1", topic, at, "a", Optional.empty(), 7, 1, List.of(), stamp, Instant.MIN))
+                    .mapToObj(at -> new Event(
+                            "app:1", topic, at, "a", Optional.empty(), 7, position(at), List.of(), stamp, Instant.MIN))
                     .toList();
         }
     }

@@ -37,7 +37,11 @@ public final class ServerProcess implements AutoCloseable {
 
     /** One with these settings on its command line. */
     public static ServerProcess with(Path directory, List<String> settings) {
-        var address = URI.create("http://127.0.0.1:" + Ports.free());
+        return at(URI.create("http://127.0.0.1:" + Ports.free()), directory, settings);
+    }
+
+    /** The same at an address that may have been another's. */
+    public static ServerProcess at(URI address, Path directory, List<String> settings) {
         return new ServerProcess(directory, address, address, settings);
     }
 

@@ -201,7 +201,7 @@ final class Endpoint {
             return new HttpAnswer(
                     answer.status(),
                     answer.text(),
-                    answer.header("synod-position"),
+                    HttpAnswer.parsePosition(answer.header("synod-position")),
                     answer.header("synod-context"),
                     answer.header("retry-after"));
         } finally {

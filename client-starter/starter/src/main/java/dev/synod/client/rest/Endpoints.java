@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,7 @@ final class Endpoints {
     private final Map<Kind, RequestWindow> windows = new ConcurrentHashMap<>();
 
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
+    private volatile LongConsumer positions = position -> {};
     private volatile int preferred;
 
     private record Kind(String path, boolean mayWait) {}
@@ -66,6 +68,10 @@ final class Endpoints {
         connections.close();
     }
 
+    synchronized void onPosition(LongConsumer listener) {
+        positions = positions.andThen(listener);
+    }
+
     /** Sends a request and returns the successful answer. */
     HttpAnswer settle(ApiRequest request) {
         return settle(request, left -> request);
@@ -79,9 +85,10 @@ final class Endpoints {
         return CausalContextHolder.telling(() -> settled(new Rounds(request, again, context())));
     }
 
-    private static HttpAnswer settled(Rounds round) {
+    private HttpAnswer settled(Rounds round) {
         try {
             var answer = Retry.decorateSupplier(RETRY, round::inTurn).get();
+            answer.position().ifPresent(positions);
             answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
             return answer;
         } catch (NotSettledException interrupted) {

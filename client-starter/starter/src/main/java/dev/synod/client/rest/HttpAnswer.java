@@ -1,6 +1,7 @@
 package dev.synod.client.rest;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * An HTTP answer.
@@ -10,10 +11,19 @@ import java.util.Optional;
  * @param retryAfter in seconds
  */
 record HttpAnswer(
-        int status, String body, Optional<String> position, Optional<String> context, Optional<String> retryAfter) {
+        int status, String body, OptionalLong position, Optional<String> context, Optional<String> retryAfter) {
 
     /** Whether Synod itself says that the request succeeded. A proxy may answer 200 too, without asking Synod. */
     boolean isSuccess() {
         return status >= 200 && status < 300 && position.isPresent();
+    }
+
+    /** Empty if the header is missing or is not a number. */
+    static OptionalLong parsePosition(Optional<String> header) {
+        try {
+            return header.isPresent() ? OptionalLong.of(Long.parseLong(header.get())) : OptionalLong.empty();
+        } catch (NumberFormatException foreign) {
+            return OptionalLong.empty();
+        }
     }
 }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.springframework.http.HttpMethod;
 
@@ -61,6 +62,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public void close() {
         endpoints.close();
+    }
+
+    @Override
+    public void onPosition(LongConsumer listener) {
+        endpoints.onPosition(listener);
     }
 
     /** Retries for a short time only, so that the application soon knows why it has no session. It then asks again. */

@@ -23,18 +23,29 @@ public interface CausalCursor {
     void begin(Reader reader, long sequence);
 
     /**
-     * Runs the work for an event, and moves the cursor past it; in one transaction if the implementation can.
+     * Runs the work for the next event, and moves the cursor past it; in one transaction if the implementation can.
      *
      * @throws StaleReaderException if another reader has taken the cursor over; the work was rolled back
      * @throws DeliveryException if the work failed; the cursor has not moved
      */
     void move(Reader reader, long sequence, Runnable work);
 
+    /** Moves the cursor past events that have been deleted, up to this sequence. */
+    default void skip(Reader reader, long sequence) {
+        move(reader, sequence, () -> {});
+    }
+
     /**
      * Stores the moves that the implementation has put off. Called before the reader waits for more events, pauses
-     * after a failure, or stops.
+     * after a failure, or stops, but only while it leads.
      */
     default void flush(Reader reader) {}
+
+    /**
+     * Drops the moves that are still put off, since the reader has stopped. The next reader may be in another cluster,
+     * where the same sequences are other events.
+     */
+    default void release(Reader reader) {}
 
     /**
      * The process that reads for a listener.

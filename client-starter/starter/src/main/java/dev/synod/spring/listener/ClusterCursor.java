@@ -20,7 +20,7 @@ final class ClusterCursor implements CausalCursor {
     private final Timers timers;
     private final Duration interval;
 
-    /** Events that this process has handled, but not yet reported to the cluster. It does not handle them again. */
+    /** Events that the reader has handled, but not yet reported to the cluster. It does not handle them again. */
     private final Map<Place, Long> untold = new ConcurrentHashMap<>();
 
     /** When the work began for the first event since the last attempt to report. */
@@ -58,12 +58,20 @@ final class ClusterCursor implements CausalCursor {
     @Override
     public void move(Reader reader, long sequence, Runnable work) {
         var place = new Place(reader);
-        long start = batchStarts.computeIfAbsent(place, first -> timers.nanos());
-        work.run();
-        untold.put(place, sequence);
-        if (Duration.ofNanos(timers.nanos() - start).compareTo(interval) >= 0) {
+        var start = batchStarts.get(place);
+        // Before the work, when the reader has just checked its lead.
+        if (start != null && Duration.ofNanos(timers.nanos() - start).compareTo(interval) >= 0) {
             flush(reader);
         }
+        batchStarts.computeIfAbsent(place, first -> timers.nanos());
+        work.run();
+        untold.put(place, sequence);
+    }
+
+    @Override
+    public void release(Reader reader) {
+        untold.remove(new Place(reader));
+        batchStarts.remove(new Place(reader));
     }
 
     @Override

@@ -58,6 +58,11 @@ final class DeliveryRetries {
                             + " cluster was set up again from scratch, set token and passed of its row in synod_cursor"
                             + " to 0",
                     listener.name(), delay, failed);
+        } else if (failed instanceof CursorChangedException) {
+            LOG.warn(
+                    "listener {} reads its row in synod_cursor again in {}: {}. The row was changed, or the database"
+                            + " was set back",
+                    listener.name(), delay, failed.getMessage());
         } else if (failed instanceof CursorBeyondTopicException) {
             LOG.error(
                     "listener {} has stopped: {}. Before you restart the application, set passed of its row in"

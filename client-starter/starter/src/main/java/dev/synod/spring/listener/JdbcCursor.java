@@ -1,5 +1,8 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.Generations;
+import dev.synod.client.Events;
+import dev.synod.client.TopicBounds;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.sql.SQLException;
@@ -7,8 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -28,6 +32,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class JdbcCursor implements CausalCursor {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
+
     /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
     private static final String EARLIER_STATEMENT_FAILED = "25P02";
 
@@ -35,8 +41,12 @@ final class JdbcCursor implements CausalCursor {
     private final JdbcTemplate jdbc;
     private final TransactionTemplate together;
     private final TransactionTemplate alone;
+    private final Events events;
 
-    JdbcCursor(DataSource dataSource, PlatformTransactionManager transactions) {
+    private record Row(long token, long passed) {}
+
+    JdbcCursor(DataSource dataSource, PlatformTransactionManager transactions, Events events) {
+        this.events = events;
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
@@ -61,20 +71,41 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public OptionalLong take(Reader reader) {
-        return Objects.requireNonNull(alone.execute(status -> inTable(() -> raise(reader))));
+        Objects.requireNonNull(alone.execute(status -> row(reader)))
+                .filter(row -> row.token() > 0) // else it was set by hand, and says nothing about the cluster
+                .filter(row -> Generations.isLater(reader.fencingToken(), row.token()))
+                .ifPresent(row -> followRestore(reader, row));
+        return Objects.requireNonNull(alone.execute(status -> raise(reader)));
+    }
+
+    /** The last reader may have passed events that the backup lacks. Their sequences now belong to other events. */
+    private void followRestore(Reader reader, Row row) {
+        long passed = new TopicBounds(events, reader.topic()).lastBeforeRestore(row.token(), row.passed());
+        alone.executeWithoutResult(status -> {
+            int moved = jdbc.update(
+                    "update synod_cursor set token = ?, passed = ?"
+                            + " where topic = ? and name = ? and token = ? and passed = ?",
+                    reader.fencingToken(), passed, reader.topic(), reader.name(), row.token(), row.passed());
+            if (moved == 0) {
+                throw notMoved(reader);
+            }
+        });
+        if (passed < row.passed()) {
+            LOG.warn(
+                    "listener {} goes back from event {} to {} of {}: the cluster was restored from an earlier backup",
+                    reader.name(), row.passed(), passed, reader.topic());
+        }
     }
 
     private OptionalLong raise(Reader reader) {
         int raised = jdbc.update(
                 "update synod_cursor set token = ? where topic = ? and name = ? and token <= ?",
                 reader.fencingToken(), reader.topic(), reader.name(), reader.fencingToken());
-        var passed = jdbc.queryForList(
-                "select passed from synod_cursor where topic = ? and name = ?",
-                Long.class, reader.topic(), reader.name());
-        if (raised == 0 && !passed.isEmpty()) {
+        var row = row(reader);
+        if (raised == 0 && row.isPresent()) {
             throw new StaleReaderException(reader);
         }
-        return passed.stream().mapToLong(Long::longValue).findFirst();
+        return row.stream().mapToLong(Row::passed).findFirst();
     }
 
     @Override
@@ -93,7 +124,7 @@ final class JdbcCursor implements CausalCursor {
                 requireSameDatabase(reader);
                 work.run();
                 TransactionEnd.afterCompletion(end::set);
-                pass(reader, sequence);
+                pass(reader, sequence - 1, sequence);
             });
         } catch (UnexpectedRollbackException | DataIntegrityViolationException refused) {
             throw new DeliveryException("the listener's transaction could not commit", refused);
@@ -104,6 +135,11 @@ final class JdbcCursor implements CausalCursor {
         }
     }
 
+    @Override
+    public void skip(Reader reader, long sequence) {
+        alone.executeWithoutResult(status -> pass(reader, 0, sequence));
+    }
+
     /** Whether the work has spoiled its transaction. No event may be skipped because the database has failed. */
     private static boolean isOfWork(RuntimeException failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
@@ -111,20 +147,28 @@ final class JdbcCursor implements CausalCursor {
                 return EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
             }
         }
-        return !(failed instanceof StaleReaderException);
+        return !(failed instanceof StaleReaderException || failed instanceof CursorChangedException);
     }
 
     /**
      * Moves the cursor as late as possible, so that a reader that pauses during its work does not block its successor.
+     *
+     * @param least where the cursor must be at least
      */
-    private void pass(Reader reader, long sequence) {
+    private void pass(Reader reader, long least, long sequence) {
         int moved = jdbc.update(
                 "update synod_cursor set passed = ?, moved_at = current_timestamp"
-                        + " where topic = ? and name = ? and token = ? and passed < ?",
-                sequence, reader.topic(), reader.name(), reader.fencingToken(), sequence);
+                        + " where topic = ? and name = ? and token = ? and passed >= ? and passed < ?",
+                sequence, reader.topic(), reader.name(), reader.fencingToken(), least, sequence);
         if (moved == 0) {
-            throw new StaleReaderException(reader);
+            throw notMoved(reader);
         }
+    }
+
+    private RuntimeException notMoved(Reader reader) {
+        return row(reader).filter(row -> row.token() > reader.fencingToken()).isPresent()
+                ? new StaleReaderException(reader)
+                : new CursorChangedException(reader.topic());
     }
 
     private void requireSameDatabase(Reader reader) {
@@ -135,9 +179,13 @@ final class JdbcCursor implements CausalCursor {
         }
     }
 
-    private static OptionalLong inTable(Supplier<OptionalLong> access) {
+    private Optional<Row> row(Reader reader) {
         try {
-            return access.get();
+            var rows = jdbc.query(
+                    "select token, passed from synod_cursor where topic = ? and name = ?",
+                    (columns, number) -> new Row(columns.getLong(1), columns.getLong(2)),
+                    reader.topic(), reader.name());
+            return rows.stream().findFirst();
         } catch (BadSqlGrammarException missing) {
             throw new InvalidDataAccessResourceUsageException(
                     "the table synod_cursor is missing or has other columns: set"

@@ -61,6 +61,7 @@ final class ListenerLoop {
             }
         } finally {
             pauses.done();
+            dependencies.cursor().release(reader);
         }
     }
 
@@ -88,7 +89,7 @@ final class ListenerLoop {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
             CausalContextHolder.runWith(CausalContext.EMPTY, () -> {
                 read();
-                dependencies.cursor().flush(reader);
+                flush();
             });
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
             position = OptionalLong.empty();
@@ -101,10 +102,17 @@ final class ListenerLoop {
         }
     }
 
+    /** Without the lead, the cluster may be another one by now. A move would then skip its events. */
+    private void flush() {
+        if (lead.isValid()) {
+            dependencies.cursor().flush(reader);
+        }
+    }
+
     /** So that a successor does not repeat the events before the failed one. */
     private void flushAfterFailure() {
         try {
-            CausalContextHolder.runWith(CausalContext.EMPTY, () -> dependencies.cursor().flush(reader));
+            CausalContextHolder.runWith(CausalContext.EMPTY, this::flush);
         } catch (RuntimeException | Error failedToo) {
             LOG.debug("listener {} cannot move its cursor", listener.name(), failedToo);
         }
@@ -125,7 +133,10 @@ final class ListenerLoop {
             if (listener.whenTrimmed() == WhenTrimmed.STOP) {
                 throw refused;
             }
-            goOnAt(TopicBounds.firstKept(refused), passed);
+            long first = TopicBounds.firstKept(refused);
+            if (goesOn()) {
+                goOnAt(first, passed);
+            }
         }
     }
 
@@ -146,7 +157,7 @@ final class ListenerLoop {
         try {
             dependencies.cursor().move(reader, event.sequence(), () -> call(event));
         } catch (DeliveryException failed) {
-            if (!failures.isEnough(event)) {
+            if (!lead.isValid() || !failures.isEnough(event)) {
                 throw failed;
             }
             // If this fails too, the event is delivered again: the cause may not be the event.
@@ -181,7 +192,7 @@ final class ListenerLoop {
         return first;
     }
 
-    /** A cursor in a database outlives the topic if the cluster is installed again, or restored from a backup. */
+    /** A cursor in a database outlives the topic if the cluster is installed again. */
     private void requireInTopic(long passed) {
         if (beyondTopic == null || beyondTopic.passed() != passed) {
             beyondTopic = bounds.hasReached(passed)
@@ -194,7 +205,7 @@ final class ListenerLoop {
     }
 
     private void goOnAt(long first, long passed) {
-        dependencies.cursor().move(reader, first - 1, () -> {});
+        dependencies.cursor().skip(reader, first - 1);
         position = OptionalLong.of(first - 1);
         LOG.warn(
                 "listener {} has missed the events {} to {} of {}: they have been deleted",

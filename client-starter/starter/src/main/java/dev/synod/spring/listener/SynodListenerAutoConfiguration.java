@@ -85,8 +85,8 @@ public final class SynodListenerAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(CausalCursor.class)
-        JdbcCursor synodJdbcCursor(DataSource dataSource, PlatformTransactionManager transactions) {
-            return new JdbcCursor(dataSource, transactions);
+        JdbcCursor synodJdbcCursor(DataSource dataSource, PlatformTransactionManager transactions, Events events) {
+            return new JdbcCursor(dataSource, transactions, events);
         }
 
         @Bean

@@ -9,6 +9,7 @@ import dev.synod.client.SynodException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ class HoldJsonTest {
     private final Json json = new Json();
 
     private static HttpAnswer answer(String body) {
-        return new HttpAnswer(200, body, Optional.of("1"), Optional.empty(), Optional.empty());
+        return new HttpAnswer(200, body, OptionalLong.of(1), Optional.empty(), Optional.empty());
     }
 
     private static String held(String at) {

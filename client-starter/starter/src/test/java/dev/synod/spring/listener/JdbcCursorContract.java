@@ -3,8 +3,12 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.Generations;
+import dev.synod.api.event.Event;
+import dev.synod.client.Events;
 import dev.synod.spring.fence.TableInitializer;
 import dev.synod.spring.listener.CausalCursor.Reader;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -24,7 +28,7 @@ abstract class JdbcCursorContract {
 
     private final DataSource database = database();
     private final JdbcTemplate jdbc = new JdbcTemplate(database);
-    private final JdbcCursor cursor = new JdbcCursor(database, new JdbcTransactionManager(database));
+    private final JdbcCursor cursor = cursor(database, database);
     private final String name = "listener-" + UUID.randomUUID();
 
     abstract DataSource database();
@@ -33,6 +37,22 @@ abstract class JdbcCursorContract {
     void tables() throws Exception {
         new TableInitializer(database, DatabaseInitializationMode.ALWAYS, "listener").afterPropertiesSet();
         jdbc.execute("create table if not exists done (name varchar(200), sequence bigint)");
+    }
+
+    static JdbcCursor cursor(DataSource database, DataSource ofTransactions) {
+        return new JdbcCursor(database, new JdbcTransactionManager(ofTransactions), new EmptyTopics());
+    }
+
+    private static final class EmptyTopics implements Events {
+        @Override
+        public Event publish(String topic, Publication publication) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Event> after(String topic, long sequence, Duration wait) {
+            return List.of();
+        }
     }
 
     private Reader reader(long token) {
@@ -79,7 +99,7 @@ abstract class JdbcCursorContract {
 
         assertThatThrownBy(() -> cursor.move(reader(7), 1, () -> {
                     work(1);
-                    var next = new JdbcCursor(database, new JdbcTransactionManager(database));
+                    var next = cursor(database, database);
                     assertThat(next.take(reader(9))).hasValue(0);
                 }))
                 .isInstanceOf(StaleReaderException.class);
@@ -93,7 +113,7 @@ abstract class JdbcCursorContract {
         cursor.begin(reader(7), 0);
         cursor.move(reader(7), 1, () -> work(1));
 
-        assertThatThrownBy(() -> cursor.move(reader(7), 1, () -> work(1))).isInstanceOf(StaleReaderException.class);
+        assertThatThrownBy(() -> cursor.move(reader(7), 1, () -> work(1))).isInstanceOf(CursorChangedException.class);
 
         assertThat(done()).containsExactly(1L);
     }
@@ -144,7 +164,7 @@ abstract class JdbcCursorContract {
     @Test
     void anothersTransactionsAreRefused() {
         var other = new DriverManagerDataSource("jdbc:h2:mem:other");
-        var apart = new JdbcCursor(database, new JdbcTransactionManager(other));
+        var apart = cursor(database, other);
 
         assertThatThrownBy(() -> apart.move(reader(7), 1, () -> work(1)))
                 .isInstanceOf(IllegalStateException.class)
@@ -156,10 +176,39 @@ abstract class JdbcCursorContract {
     @Test
     void aTableThatIsMissingIsSaid() {
         var empty = new DriverManagerDataSource("jdbc:h2:mem:" + name);
-        var homeless = new JdbcCursor(empty, new JdbcTransactionManager(empty));
+        var homeless = cursor(empty, empty);
 
         assertThatThrownBy(() -> homeless.take(reader(7)))
                 .isInstanceOf(InvalidDataAccessResourceUsageException.class)
                 .hasMessageContaining("synod.client.cursor.initialize");
+    }
+
+    @Test
+    void onlyASkipPassesSeveralEvents() {
+        cursor.begin(reader(7), 0);
+
+        assertThatThrownBy(() -> cursor.move(reader(7), 5, () -> work(5))).isInstanceOf(CursorChangedException.class);
+        assertThatThrownBy(() -> cursor.skip(reader(6), 4)).isInstanceOf(StaleReaderException.class);
+        cursor.skip(reader(7), 4);
+        cursor.move(reader(7), 5, () -> work(5));
+
+        assertThat(done()).containsExactly(5L);
+    }
+
+    @Test
+    void theFirstReaderAfterARestoreGoesBackToTheEndOfTheBackup() {
+        var first = reader(Generations.LENGTH + 9);
+        cursor.begin(reader(7), 5);
+
+        assertThat(cursor.take(first)).hasValue(0);
+        cursor.move(first, 1, () -> work(1));
+        assertThat(cursor.take(reader(Generations.LENGTH + 20))).hasValue(1);
+    }
+
+    @Test
+    void aRowThatWasWrittenByHandStaysInARestoredCluster() {
+        cursor.begin(reader(0), 5);
+
+        assertThat(cursor.take(reader(Generations.LENGTH + 9))).hasValue(5);
     }
 }

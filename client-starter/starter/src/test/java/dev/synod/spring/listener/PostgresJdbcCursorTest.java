@@ -9,7 +9,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** Cursors in PostgreSQL. */
 class PostgresJdbcCursorTest extends JdbcCursorContract {
@@ -23,7 +22,7 @@ class PostgresJdbcCursorTest extends JdbcCursorContract {
     @Test
     void workThatHasCaughtTheFailureOfAStatementHasFailed() {
         var database = database();
-        var cursor = new JdbcCursor(database, new JdbcTransactionManager(database));
+        var cursor = cursor(database, database);
         var reader = new Reader("orders", "listener-" + UUID.randomUUID(), 7);
         Runnable work = () -> assertThatThrownBy(() -> new JdbcTemplate(database).execute("select 1 / 0"))
                 .isInstanceOf(DataAccessException.class);
