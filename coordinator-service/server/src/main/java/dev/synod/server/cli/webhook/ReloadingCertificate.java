@@ -12,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,15 +28,24 @@ final class ReloadingCertificate extends KeyStore.Builder {
 
     private final Path directory;
     private final Consumer<String> log;
-    private Optional<KeyStore> last = Optional.empty();
-    private Optional<Pem> checked = Optional.empty();
+    private final InstantSource clock;
+    private Optional<Parsed> last = Optional.empty();
+    private Optional<Parsed> checked = Optional.empty();
     private String problem = "";
 
     private record Pem(PemContent certificate, PemContent key) {}
 
-    ReloadingCertificate(Path directory, Consumer<String> log) {
+    private record Parsed(Pem files, KeyStore store, Instant start, Instant expiry) {
+
+        boolean isValid(Instant now) {
+            return !start.isAfter(now) && !expiry.isBefore(now);
+        }
+    }
+
+    ReloadingCertificate(Path directory, Consumer<String> log, InstantSource clock) {
         this.directory = directory;
         this.log = log;
+        this.clock = clock;
     }
 
     /**
@@ -55,10 +65,11 @@ final class ReloadingCertificate extends KeyStore.Builder {
         try {
             var files = new Pem(
                     PemContent.load(directory.resolve("tls.crt")), PemContent.load(directory.resolve("tls.key")));
-            if (!checked.equals(Optional.of(files))) {
-                last = Optional.of(parse(files));
-                checked = Optional.of(files);
+            if (checked.filter(known -> known.files().equals(files)).isEmpty()) {
+                checked = Optional.of(parse(files));
             }
+            checkDates(checked.orElseThrow());
+            last = checked;
             problem = "";
         } catch (IOException | GeneralSecurityException | RuntimeException unusable) {
             var sentence = "no usable certificate in " + directory + " (" + unusable.getMessage()
@@ -71,21 +82,30 @@ final class ReloadingCertificate extends KeyStore.Builder {
                 log.accept(sentence + ". Until then, the old ones stay in use");
             }
         }
-        return last.orElseThrow();
+        return last.orElseThrow().store();
+    }
+
+    /** A certificate that is not valid yet is better than none: its issuer's clock may be a little ahead. */
+    private void checkDates(Parsed newest) throws CertificateException {
+        var now = clock.instant();
+        if (newest.expiry().isBefore(now)) {
+            throw new CertificateException("tls.crt expired at " + newest.expiry());
+        }
+        if (newest.start().isAfter(now) && last.filter(old -> old.isValid(now)).isPresent()) {
+            throw new CertificateException("tls.crt is valid from " + newest.start() + ", and will be used then");
+        }
     }
 
     /** During a rotation, the files may be missing or not belong together for a moment. */
-    private static KeyStore parse(Pem files) throws GeneralSecurityException {
+    private static Parsed parse(Pem files) throws GeneralSecurityException {
         var chain = files.certificate().getCertificates();
         var key = Objects.requireNonNull(files.key().getPrivateKey());
-        var expiry = chain.getFirst().getNotAfter().toInstant();
-        if (expiry.isBefore(Instant.now())) {
-            throw new CertificateException("tls.crt expired at " + expiry);
-        }
-        if (!fits(key, chain.getFirst().getPublicKey())) {
+        var own = chain.getFirst();
+        if (!fits(key, own.getPublicKey())) {
             throw new CertificateException("tls.key does not fit tls.crt");
         }
-        return Objects.requireNonNull(new PemSslStoreBundle(PemSslStore.of(chain, key), null).getKeyStore());
+        var store = Objects.requireNonNull(new PemSslStoreBundle(PemSslStore.of(chain, key), null).getKeyStore());
+        return new Parsed(files, store, own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
     }
 
     private static boolean fits(PrivateKey key, PublicKey certified) throws GeneralSecurityException {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
@@ -70,7 +71,7 @@ public final class WebhookCommand implements Callable<Integer> {
         try {
             var files = new SidecarTemplates(sidecars, cluster);
             var clusters = files.files().keySet();
-            var context = new ReloadingCertificate(tls, out::println).context();
+            var context = new ReloadingCertificate(tls, out::println, InstantSource.system()).context();
             try (var server = WebhookServer.open(port, context, new AdmissionReview(files, out::println))) {
                 out.println("webhook on port " + server.port() + " for clusters " + clusters);
                 new Semaphore(0).acquire();

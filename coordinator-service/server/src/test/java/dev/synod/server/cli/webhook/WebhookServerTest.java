@@ -35,13 +35,14 @@ class WebhookServerTest {
     private Path secret;
 
     private final List<String> told = new ArrayList<>();
+    private volatile Instant now = Instant.now();
     private WebhookServer door;
 
     @BeforeEach
     void open() throws Exception {
         renew("first");
         var admission = new AdmissionReview(new SidecarTemplates(secret, "synod"), told::add);
-        door = WebhookServer.open(0, new ReloadingCertificate(secret, told::add).context(), admission);
+        door = WebhookServer.open(0, certificateIn(secret).context(), admission);
     }
 
     @AfterEach
@@ -94,7 +95,7 @@ class WebhookServerTest {
 
     @Test
     void itDoesNotBeginWithoutACertificate() {
-        assertThatThrownBy(() -> new ReloadingCertificate(secret.resolve("nothing"), told::add).context())
+        assertThatThrownBy(() -> certificateIn(secret.resolve("nothing")).context())
                 .isInstanceOf(KeyStoreException.class)
                 .hasMessageContaining("tls.crt and tls.key");
     }
@@ -121,7 +122,7 @@ class WebhookServerTest {
 
     @Test
     void unchangedFilesAreCheckedOnce() throws Exception {
-        var certificate = new ReloadingCertificate(secret, told::add);
+        var certificate = certificateIn(secret);
         var first = certificate.getKeyStore();
 
         assertThat(certificate.getKeyStore()).isSameAs(first);
@@ -132,8 +133,44 @@ class WebhookServerTest {
         renew("expired", new CertificateBuilder().notBefore(Instant.EPOCH).notAfter(Instant.ofEpochSecond(1)));
 
         assertThat(presented()).isEqualTo("CN=first");
-        assertThatThrownBy(() -> new ReloadingCertificate(secret, told::add).context())
+        assertThatThrownBy(() -> certificateIn(secret).context())
                 .hasMessageContaining("tls.crt expired at 1970");
+    }
+
+    @Test
+    void theExpiryOfTheCertificateInUseIsReportedOnce() throws Exception {
+        renew("second", new CertificateBuilder().notAfter(now.plusSeconds(600)));
+        assertThat(presented()).isEqualTo("CN=second");
+
+        now = now.plusSeconds(601);
+
+        assertThat(List.of(presented(), presented())).containsOnly("CN=second");
+        assertThat(told).singleElement().asString().contains("tls.crt expired at");
+    }
+
+    @Test
+    void aCertificateReplacesAValidOneOnlyOnceItIsValid() throws Exception {
+        now = now.minusSeconds(600);
+        renew("early", new CertificateBuilder().notBefore(now.plusSeconds(60)));
+
+        assertThat(List.of(presented(), presented())).containsOnly("CN=first");
+        assertThat(told).singleElement().asString().contains("is valid from");
+
+        now = now.plusSeconds(60);
+
+        assertThat(presented()).isEqualTo("CN=early");
+    }
+
+    /** The clock of its issuer may be a little ahead. */
+    @Test
+    void itBeginsWithACertificateThatIsNotValidYet() throws Exception {
+        renew("early", new CertificateBuilder().notBefore(now.plusSeconds(60)));
+
+        assertThat(certificateIn(secret).getKeyStore().size()).isOne();
+    }
+
+    private ReloadingCertificate certificateIn(Path directory) {
+        return new ReloadingCertificate(directory, told::add, () -> now);
     }
 
     private HttpResponse<String> post(String review) throws Exception {
