@@ -2,10 +2,13 @@ package dev.synod.server.transport.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -29,26 +32,62 @@ public final class Certificates {
     /** What the JDK tells a trust manager in TLS 1.3. With an invented name, it refuses every server. */
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
+    private final InstantSource clock;
+    private final Executor later;
     private volatile Credentials own;
+    private long version;
     private final ReloadingTrustManager trust;
     private volatile Runnable renewed = () -> {};
 
     public Certificates(Credentials first) {
+        this(first, InstantSource.system(), CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
+    }
+
+    /** @param later runs a task after a pause */
+    Certificates(Credentials first, InstantSource clock, Executor later) {
+        this.clock = clock;
+        this.later = later;
         trust = new ReloadingTrustManager(first.roots());
         own = first;
     }
 
-    /** Uses these credentials for all new connections. But an expired certificate does not replace a valid one. */
-    public void renew(Credentials newest) {
+    /**
+     * Uses these credentials for all new connections. But an expired certificate does not replace a valid one, and one
+     * that is not valid yet does so only once it is.
+     */
+    public synchronized void renew(Credentials newest) {
+        version++;
         trust.renew(newest.roots());
-        var now = Instant.now();
+        var now = clock.instant();
         if (newest.expiry().isBefore(now) && own.expiry().isAfter(now)) {
             LOG.warn("the new certificate expired at {}, so peers get the old one, which expires at {}. Renew the files"
                     + " of synod.peer.ssl-bundle before then, and before a restart", newest.expiry(), own.expiry());
+            renewed.run();
+            return;
+        }
+        if (isEarly(newest)) {
+            LOG.warn("the new certificate is valid from {}, so peers get the old one until then. Do not restart this"
+                    + " node before then", newest.start());
+        }
+        useOnceValid(newest, version);
+    }
+
+    /** Looks at the clock again and again, since it may be corrected meanwhile. */
+    private synchronized void useOnceValid(Credentials newest, long itsVersion) {
+        if (itsVersion != version) {
+            return; // the files have changed again
+        }
+        if (isEarly(newest)) {
+            later.execute(() -> useOnceValid(newest, itsVersion));
         } else {
             own = newest;
+            renewed.run();
         }
-        renewed.run();
+    }
+
+    private boolean isEarly(Credentials newest) {
+        var now = clock.instant();
+        return newest.start().isAfter(now) && !own.start().isAfter(now) && own.expiry().isAfter(now);
     }
 
     /**

@@ -17,6 +17,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain, X509Exten
         chain = List.copyOf(chain);
     }
 
+    /** When the node's own certificate becomes valid. */
+    Instant start() {
+        return chain.getFirst().getNotBefore().toInstant();
+    }
+
     /** When the node's own certificate expires. */
     Instant expiry() {
         return chain.getFirst().getNotAfter().toInstant();

@@ -1,0 +1,64 @@
+package dev.synod.server.transport.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Test;
+
+/** What does a node do with a new certificate that is not valid yet? */
+class EarlyCertificateTest {
+
+    private Instant now = Instant.now();
+    private final Authority authority = new Authority("nodes");
+    private final Credentials first = validFromHour(-24);
+    private final Credentials early = validFromHour(2);
+    private final List<Runnable> tasks = new ArrayList<>();
+    private final Certificates node = new Certificates(first, () -> now, tasks::add);
+
+    @Test
+    void itKeepsTheOldOneUntilThenAndThenRenewsItsConnections() throws SSLException {
+        var renewals = new AtomicInteger();
+        node.tell(renewals::incrementAndGet, _ -> {});
+
+        node.renew(early);
+
+        assertThat(presentedAfterHours(1)).isEqualTo(first.chain().getFirst());
+        assertThat(renewals).hasValue(0);
+        assertThat(presentedAfterHours(1)).isEqualTo(early.chain().getFirst());
+        assertThat(renewals).hasValue(1);
+        assertThat(tasks).isEmpty();
+    }
+
+    @Test
+    void itForgetsItIfTheFilesChangeAgain() throws SSLException {
+        node.renew(early);
+        node.renew(first);
+
+        assertThat(presentedAfterHours(3)).isEqualTo(first.chain().getFirst());
+        assertThat(tasks).isEmpty();
+    }
+
+    private Credentials validFromHour(int hour) {
+        return Authority.credentials(authority.until(now.plus(Duration.ofHours(hour + 48)), "localhost"), authority);
+    }
+
+    private Certificate presentedAfterHours(int hours) throws SSLException {
+        now = now.plus(Duration.ofHours(hours));
+        var due = List.copyOf(tasks);
+        tasks.clear();
+        due.forEach(Runnable::run);
+        var hello = ByteBuffer.allocate(32 << 10);
+        node.outgoing("localhost", 7172).wrap(ByteBuffer.allocate(0), hello);
+        var called = node.incoming();
+        called.unwrap(hello.flip(), ByteBuffer.allocate(32 << 10));
+        called.getDelegatedTask().run();
+        return called.getHandshakeSession().getLocalCertificates()[0];
+    }
+}
