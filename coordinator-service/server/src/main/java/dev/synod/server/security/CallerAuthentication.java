@@ -28,6 +28,7 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 import org.springframework.util.StringUtils;
@@ -47,7 +48,8 @@ final class CallerAuthentication implements AuthenticationManager {
     /** @param decoder verifies JWTs with the keys of their issuer; empty if none is configured */
     CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder, CallerCertificates certificates) {
         this.file = file;
-        this.decoder = decoder;
+        this.decoder = decoder.map(
+                it -> it instanceof SupplierJwtDecoder lazy ? new IssuerDiscovery(lazy, System::nanoTime) : it);
         this.certificates = certificates;
     }
 
