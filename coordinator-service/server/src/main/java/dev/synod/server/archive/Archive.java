@@ -64,7 +64,7 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Archives the next events of the ledger.
+     * Archives the next events of the ledger. A new archive takes none before {@link #claim}.
      *
      * @param from the position up to which the caller believes that the ledger is archived
      * @param events the events after it, in the order of the ledger; at least one
@@ -72,7 +72,6 @@ public final class Archive implements AutoCloseable {
     public WriteResult append(ArchiveFence fence, Position from, List<StampedEvent> events) {
         long to = events.getLast().position().number();
         return database.write(() -> {
-            database.progress().foundIfAbsent(cluster);
             // Locks the row first: another writer waits here, and then finds that the position has changed.
             int changed = database.progress()
                     .advance(new ProgressUpdate(cluster, from.number(), to, fence.round(), fence.node()));

@@ -43,6 +43,7 @@ abstract class ArchiveContract {
     private Archive open(Function<StampedEvent, String> json) {
         var archive = Archive.open(settings(), json);
         opened.add(archive);
+        archive.claim(VoterDisks.parse("1=a"));
         return archive;
     }
 

@@ -31,6 +31,7 @@ class ArchiveInPostgresTest extends ArchiveContract {
 
         try (var other = Archive.open(of("archive-" + UUID.randomUUID()), Story::json)) {
             assertThat(other.reached()).isEqualTo(Position.ZERO);
+            other.claim(VoterDisks.parse("1=b"));
             assertThat(other.append(new ArchiveFence(1, 1), Position.ZERO, Story.between(0, 3)))
                     .isEqualTo(WriteResult.ALL);
             assertThat(other.reader().after(Position.ZERO, EventFilter.ALL, 10)).hasSize(3);
