@@ -213,7 +213,10 @@ public final class ArchiveReader {
         return predicates;
     }
 
-    /** No name contains the character 0, and PostgreSQL fails if a query does. */
+    /**
+     * No name contains the character 0, and PostgreSQL fails if a query does. {@link Keys#stored} would miss events:
+     * types are stored unescaped, and may contain its escape character.
+     */
     private static Predicate hasName(Expression<String> column, String name, CriteriaBuilder is) {
         return name.indexOf(0) < 0 ? is.equal(column, name) : is.disjunction();
     }
