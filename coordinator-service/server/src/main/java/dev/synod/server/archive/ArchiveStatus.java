@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param failure why the database is not used at the moment
  */
 public record ArchiveStatus(
-        Duty duty, Position through, long lag, long written, long missed, Optional<String> failure) {
+        Duty duty, Position through, long lag, long written, long missed, Optional<Failure> failure) {
+
+    /** Why the database is not used, and a sentence that says what to do. */
+    public record Failure(String reason, String remedy) {}
 
     /** Which node archives. */
     public enum Duty {

@@ -90,6 +90,9 @@ public final class ArchiveWriter implements AutoCloseable {
     /** Archives the next events. Returns whether there may be more right now. */
     private boolean step() {
         var fence = fence();
+        if (fence.isEmpty()) {
+            duty = ArchiveStatus.Duty.ANOTHERS; // only taking the duty needs the database
+        }
         var dutyNow = fence.isPresent() ? ArchiveStatus.Duty.OURS : ArchiveStatus.Duty.ANOTHERS;
         if (reached.isEmpty() || dutyNow != duty) {
             var disks = source.disks();

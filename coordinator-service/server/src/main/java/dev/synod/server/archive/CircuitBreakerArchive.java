@@ -4,6 +4,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.server.archive.ArchiveStatus.Failure;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventArchive;
 import dev.synod.service.EventFilter;
@@ -38,6 +39,11 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             .permittedNumberOfCallsInHalfOpenState(1)
             .build();
 
+    private static final String REPAIR =
+            "Repair the database at synod.archive.url; the archive then catches up by itself.";
+    private static final String USE_ANOTHER = "Set synod.archive.url to another database or schema, and restart the"
+            + " nodes. Or move the old rows away, as docs/cluster.md describes.";
+
     /** A reader of the largest events may take a third of this. */
     private static final long HEAP_FOR_A_READER = 56L << 20;
 
@@ -50,7 +56,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private final CircuitBreaker breaker = CircuitBreaker.of("archive", RULES);
     private final Semaphore readers = new Semaphore(READERS, true);
     private volatile Optional<Archive> archive = Optional.empty();
-    private volatile Optional<String> failure = Optional.empty();
+    private volatile Optional<Failure> failure = Optional.empty();
     private volatile boolean isOwn;
     private boolean told;
 
@@ -84,8 +90,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             }
             isOwn = !open.isForeignTo(disks);
             if (!isOwn) {
-                throw new IllegalStateException("it belongs to another cluster with the id '" + settings.cluster()
-                        + "', such as an earlier installation. Set synod.archive.url to another database or schema");
+                throw new ForeignArchiveException(settings.cluster());
             }
             return open.reached();
         });
@@ -141,7 +146,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     }
 
     /** Why the database is not used at the moment; empty if it works. */
-    public Optional<String> failure() {
+    public Optional<Failure> failure() {
         return switch (breaker.getState()) {
             case OPEN, FORCED_OPEN, HALF_OPEN -> failure;
             case CLOSED, DISABLED, METRICS_ONLY -> Optional.empty();
@@ -170,7 +175,8 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         try {
             return work.get();
         } catch (RuntimeException failed) {
-            failure = Optional.of(reason(failed));
+            var remedy = failed instanceof ForeignArchiveException ? USE_ANOTHER : REPAIR;
+            failure = Optional.of(new Failure(reason(failed), remedy));
             throw failed;
         }
     }
@@ -180,7 +186,8 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         switch (state) {
             case OPEN, FORCED_OPEN -> {
                 if (!told) {
-                    LOG.warn("archive={} fails: {}; events wait in the replicated state", settings, failure.orElse(""));
+                    failure.ifPresent(it -> LOG.warn("archive={} fails: {}; events wait in the replicated state. {}",
+                            settings, it.reason(), it.remedy()));
                 }
                 told = true;
             }
@@ -205,5 +212,14 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     @Override
     public void close() {
         archive.ifPresent(Archive::close);
+    }
+
+    private static final class ForeignArchiveException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        ForeignArchiveException(String cluster) {
+            super("it belongs to another cluster with the id '" + cluster + "', such as an earlier installation");
+        }
     }
 }

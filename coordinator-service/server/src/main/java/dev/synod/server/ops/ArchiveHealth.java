@@ -17,9 +17,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  */
 public final class ArchiveHealth implements HealthIndicator, ProblemService.Source {
 
-    private static final String REPAIR =
-            "Repair the database at synod.archive.url; the archive then catches up by itself.";
-
     /** In slots, as in the alert. */
     private static final long MOST_LAG = 10_000;
 
@@ -42,9 +39,10 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
 
     private static Health.Builder health(ArchiveStatus status) {
         if (status.failure().isPresent()) {
+            var failure = status.failure().get();
             return Health.unknown()
                     .withDetail("reason", "database-fails")
-                    .withDetail("sentence", failing(status.failure().get()) + " " + REPAIR);
+                    .withDetail("sentence", failing(failure.reason()) + " " + failure.remedy());
         }
         if (status.missed() > 0) {
             return Health.unknown().withDetail("reason", "gap").withDetail("sentence", gap(status));
@@ -66,7 +64,8 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
     public List<Item> problems() {
         var status = archive.get();
         if (status.failure().isPresent()) {
-            return List.of(problem("archive-fails", failing(status.failure().get()), Optional.of(REPAIR)));
+            var failure = status.failure().get();
+            return List.of(problem("archive-fails", failing(failure.reason()), Optional.of(failure.remedy())));
         }
         var found = new ArrayList<Item>();
         if (status.lag() > MOST_LAG) {

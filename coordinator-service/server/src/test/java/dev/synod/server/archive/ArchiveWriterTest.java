@@ -7,6 +7,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.journal.jpa.Postgres;
+import dev.synod.server.ops.ArchiveHealth;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventFilter;
 import java.nio.file.Path;
@@ -76,9 +77,11 @@ class ArchiveWriterTest {
         source.told = Optional.empty();
         var nowhere = ArchiveSettings.shared(
                 "test", "jdbc:postgresql://127.0.0.1:1/synod", Optional.empty(), Optional.empty());
-        started(nowhere, source);
+        var writer = started(nowhere, source);
 
         Await.until("the state is told", SOON, () -> source.told.equals(Optional.of(Position.ZERO)));
+        Await.until("it fails", SOON, () -> writer.status().failure().isPresent());
+        assertThat(writer.status().failure().orElseThrow().remedy()).startsWith("Repair the database");
     }
 
     @Test
@@ -213,6 +216,25 @@ class ArchiveWriterTest {
     }
 
     @Test
+    void aDeposedPresidentGivesUpItsDutyWithoutTheDatabase() {
+        var source = new ScriptedSource();
+        source.applied = 10;
+        var archive = new CircuitBreakerArchive(shared(), Story::json);
+        try (var writer = new ArchiveWriter(archive, source)) {
+            writer.start();
+            Await.until("it is told", SOON, () -> source.told.equals(Optional.of(new Position(10))));
+
+            archive.close();
+            source.presiding = Optional.empty();
+
+            Await.until("it fails or gives up", SOON, () ->
+                    archive.failure().isPresent() || writer.status().duty() == ArchiveStatus.Duty.ANOTHERS);
+            assertThat(writer.status().duty()).isEqualTo(ArchiveStatus.Duty.ANOTHERS);
+            assertThat(archive.failure()).isEmpty();
+        }
+    }
+
+    @Test
     void readersAskInTheirOwnThreadAndHearWhenTheyCannot() {
         var guarded = new CircuitBreakerArchive(own(), Story::json);
         assertThatThrownBy(() -> guarded.ask(reader -> reader.find(EventId.parse("p@1:1"))))
@@ -245,7 +267,9 @@ class ArchiveWriterTest {
             Await.until("it fails or goes on", SOON, () -> archive.failure().isPresent() || !next.tellings.isEmpty());
 
             assertThat(next.tellings).isEmpty();
-            assertThat(writer.status().failure()).get().asString().contains("another cluster", "synod.archive.url");
+            var problem = new ArchiveHealth(writer::status).problems().getFirst();
+            assertThat(problem.text()).contains("another cluster");
+            assertThat(problem.remedy().orElseThrow()).startsWith("Set synod.archive.url to another database");
             assertThatThrownBy(() -> archive.page(Story.topic(1), 0, EventFilter.ALL, 1))
                     .hasMessageContaining("not open");
         }

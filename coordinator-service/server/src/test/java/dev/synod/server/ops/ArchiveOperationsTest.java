@@ -6,6 +6,7 @@ import dev.synod.api.ProblemList;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.archive.ArchiveStatus;
 import dev.synod.server.archive.ArchiveStatus.Duty;
+import dev.synod.server.archive.ArchiveStatus.Failure;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,11 @@ import org.springframework.boot.health.contributor.Status;
 /** Does an operator see how the archive stands? */
 class ArchiveOperationsTest {
 
+    private static final Failure REFUSED = new Failure("Connection refused", "Check synod.archive.url.");
     private static final ArchiveStatus WELL =
             new ArchiveStatus(Duty.OURS, new Position(40), 2, 30, 0, Optional.empty());
     private static final ArchiveStatus FAILING =
-            new ArchiveStatus(Duty.OURS, new Position(40), 9, 30, 0, Optional.of("Connection refused"));
+            new ArchiveStatus(Duty.OURS, new Position(40), 9, 30, 0, Optional.of(REFUSED));
     private static final ArchiveStatus WITH_A_GAP =
             new ArchiveStatus(Duty.ANOTHERS, new Position(40), 0, 30, 5, Optional.empty());
 
