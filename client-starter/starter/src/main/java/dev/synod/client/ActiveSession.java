@@ -20,6 +20,7 @@ class ActiveSession {
 
     private boolean hasEnded;
     private boolean hadLockDelay;
+    private volatile boolean isRestored;
 
     /** Read without a lock. It moves backwards only when the session ends. */
     private volatile long deadline;
@@ -110,5 +111,14 @@ class ActiveSession {
     /** Whether a lock with a delay was lost when the session ended. */
     synchronized boolean hadLockDelay() {
         return hadLockDelay;
+    }
+
+    void markRestored() {
+        isRestored = true;
+    }
+
+    /** Whether the cluster has this session only from a backup. */
+    boolean isRestored() {
+        return isRestored;
     }
 }

@@ -202,6 +202,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         var now = active; // read first: it is written last
         if (now.isPresent() && Generations.isLater(position, openedPosition)) {
             LOG.warn("the cluster was restored from a backup, so the session {} is given up", now.get().session());
+            now.get().markRestored();
             ended(now.get());
         }
     }
@@ -386,7 +387,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             tell(State.EXPIRED);
         }
         over.end();
-        if (!over.hadLockDelay()) { // only an expiry begins that delay
+        // Only an expiry begins a lock delay. And after a restore, holders may still count on the rest of the TTL.
+        if (!over.hadLockDelay() && !over.isRestored()) {
             executor.execute(() -> closeLost(over.session(), wanted));
         }
         executor.execute(() -> open(wanted, FIRST_PAUSE));

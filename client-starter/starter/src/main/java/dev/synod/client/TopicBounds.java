@@ -62,7 +62,8 @@ public record TopicBounds(Events events, String topic) {
 
     /**
      * The last sequence up to {@code passed} whose event is older than each restore since the position {@code before}.
-     * If deleted events hide it, the result is before a deleted event, so that a reader learns of the gap.
+     * If deleted events hide it, the result is before a deleted event, so that a reader learns of the gap. But it is
+     * {@code passed} if that event itself is deleted: else each reader at the end of an emptied topic would stop.
      */
     public long lastBeforeRestore(long before, long passed) {
         long atLeast = 0;

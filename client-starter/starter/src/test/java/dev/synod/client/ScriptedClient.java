@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** A client that answers as the test says; where it says nothing, sessions live and nobody else is reached. */
@@ -57,6 +58,9 @@ class ScriptedClient implements SynodClient {
 
     /** How many sessions were opened. The next id follows from it. */
     int openedSessions;
+
+    /** Takes the position of an answer. */
+    LongConsumer positions = position -> {};
 
     static SynodException.Refused refused(ProblemType type) {
         return new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
@@ -255,5 +259,10 @@ class ScriptedClient implements SynodClient {
     @Override
     public Relation relation(String event, String other) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void onPosition(LongConsumer listener) {
+        positions = listener;
     }
 }

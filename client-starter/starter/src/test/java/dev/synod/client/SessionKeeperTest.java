@@ -2,6 +2,7 @@ package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
 import dev.synod.client.SynodSession.State;
 import java.time.Duration;
@@ -106,6 +107,20 @@ class SessionKeeperTest {
         assertThat(states).containsExactly(State.SAFE, State.JEOPARDY, State.EXPIRED, State.SAFE);
         assertThat(lease.isValid()).isFalse();
         assertThat(lost).hasSize(1);
+    }
+
+    /** Its holders may still count on the rest of the TTL. */
+    @Test
+    void aRestoreEndsTheSessionHereAtOnceButLeavesItToExpireInTheCluster() {
+        var lease = lease();
+        client.positions.accept(Generations.LENGTH - 1);
+        assertThat(lease.isValid()).isTrue();
+
+        client.positions.accept(Generations.LENGTH + 9);
+        assertThat(lease.isValid()).isFalse();
+
+        timers.run();
+        assertThat(client.asked).containsExactly("open s1", "open s2");
     }
 
     /** As after the cluster was installed again. */

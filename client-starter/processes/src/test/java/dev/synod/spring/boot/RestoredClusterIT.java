@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,10 +46,14 @@ class RestoredClusterIT {
     @EnableAutoConfiguration
     static class Listening {
         private final List<String> heard = new CopyOnWriteArrayList<>();
+        private final CompletableFuture<Boolean> mayReturn = new CompletableFuture<>();
 
         @CausalListener(topic = "orders")
         public void on(Event event) {
             heard.add(event.type());
+            if (event.type().equals("lost2")) {
+                mayReturn.join();
+            }
         }
     }
 
@@ -74,6 +79,8 @@ class RestoredClusterIT {
             }
             server.close();
             server = ServerProcess.at(server.address(), directory, settings);
+            // The move past the last event is now tried until the new cluster answers.
+            applications.forEach(application -> application.getBean(Listening.class).mayReturn.complete(true));
 
             awaitHeard(applications, "kept", "lost1", "lost2", "new1", "new2", "new3");
         } finally {
@@ -88,7 +95,7 @@ class RestoredClusterIT {
                 .run(
                         "--spring.application.name=" + cursor,
                         "--synod.client.endpoints=" + server.address(),
-                        "--synod.client.ttl=5m",
+                        "--synod.client.ttl=30s",
                         "--synod.client.listener.cursor=" + cursor);
     }
 

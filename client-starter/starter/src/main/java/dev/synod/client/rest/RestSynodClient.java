@@ -39,6 +39,7 @@ import org.springframework.http.HttpMethod;
 public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private static final Duration OPENING = Duration.ofSeconds(2);
+    private static final Duration MOVING = Duration.ofMillis(500);
     private static final int USUAL_PAGE = 100;
     private static final long PAGE_CHARACTERS = 2_000_000;
 
@@ -227,10 +228,19 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         }
     }
 
+    /** Retries for a short time only: a later attempt could reach a restored cluster, and skip its events. */
     @Override
     public Cursor moveCursor(String topic, String consumer, long sequence) {
-        var body = new CursorRequest(Optional.of(sequence));
-        return json.read(put("/v1/topics/{topic}/consumers/{consumer}", body, topic, consumer), Cursor.class);
+        var request = new ApiRequest(
+                HttpMethod.PUT,
+                "/v1/topics/{topic}/consumers/{consumer}",
+                List.of(topic, consumer),
+                Optional.of(json.text(new CursorRequest(Optional.of(sequence)))),
+                Optional.empty(),
+                Duration.ZERO,
+                settings.answerTimeout(),
+                settings.patience().compareTo(MOVING) < 0 ? settings.patience() : MOVING);
+        return json.read(endpoints.settle(request), Cursor.class);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.synod.spring.listener;
 
 import dev.synod.client.SynodClient;
+import dev.synod.client.SynodException;
+import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import java.time.Duration;
 import java.util.Map;
@@ -16,7 +18,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ClusterCursor implements CausalCursor {
 
+    /** A move that comes later than this after its first event may reach another cluster. */
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
     private final SynodClient client;
+    private final SynodSession session;
     private final Timers timers;
     private final Duration interval;
 
@@ -26,8 +32,9 @@ final class ClusterCursor implements CausalCursor {
     /** When the work began for the first event since the last attempt to report. */
     private final Map<Place, Long> batchStarts = new ConcurrentHashMap<>();
 
-    ClusterCursor(SynodClient client, Timers timers, Duration interval) {
+    ClusterCursor(SynodClient client, SynodSession session, Timers timers, Duration interval) {
         this.client = client;
+        this.session = session;
         this.timers = timers;
         this.interval = interval;
     }
@@ -43,6 +50,7 @@ final class ClusterCursor implements CausalCursor {
     public OptionalLong take(Reader reader) {
         var done = untold.get(new Place(reader));
         if (done != null) {
+            requireSameCluster();
             return OptionalLong.of(tell(reader, done));
         }
         return client.cursor(reader.topic(), reader.name()).stream()
@@ -78,8 +86,21 @@ final class ClusterCursor implements CausalCursor {
     public void flush(Reader reader) {
         var place = new Place(reader);
         var done = untold.get(place);
-        if (batchStarts.remove(place) != null && done != null) {
+        var start = batchStarts.remove(place);
+        if (start != null && done != null) {
+            if (timers.nanos() - start > RECENT.toNanos()) {
+                requireSameCluster();
+            }
             tell(reader, done);
+        }
+    }
+
+    /** A move names no session. A new cluster refuses the keep-alive, and the answer of a restored one ends it. */
+    private void requireSameCluster() {
+        var before = session.session();
+        before.ifPresent(client::keepAlive);
+        if (before.isEmpty() || !before.equals(session.session())) {
+            throw new SynodException.Unavailable("the session has ended");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.synod.spring.listener;
 import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.SynodClient;
+import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
@@ -70,8 +71,9 @@ public final class SynodListenerAutoConfiguration {
     @ConditionalOnMissingBean(CausalCursor.class)
     @ConditionalOnProperty(
             name = "synod.client.listener.cursor", havingValue = "cluster", matchIfMissing = true)
-    ClusterCursor synodClusterCursor(SynodClient client, Timers timers, SynodListenerProperties settings) {
-        return new ClusterCursor(client, timers, settings.commitInterval());
+    ClusterCursor synodClusterCursor(
+            SynodClient client, SynodSession session, Timers timers, SynodListenerProperties settings) {
+        return new ClusterCursor(client, session, timers, settings.commitInterval());
     }
 
     /** Cursors in the application's database. */

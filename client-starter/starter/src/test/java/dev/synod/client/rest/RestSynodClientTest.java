@@ -356,4 +356,12 @@ class RestSynodClientTest {
         assertThat(contexts).containsExactly("lamport=4;q@1=2", "none");
         assertThat(CausalContextHolder.current()).isEqualTo(CausalContext.parse("lamport=9;p@7=3"));
     }
+
+    @Test
+    void aMoveOfACursorIsNotRetriedThroughAnOutage() {
+        assertThatThrownBy(() -> client(Duration.ofSeconds(20)).moveCursor("orders", "ledger", 6))
+                .isInstanceOf(SynodException.UnknownOutcome.class);
+
+        assertThat(targets).hasSizeBetween(1, 5);
+    }
 }
