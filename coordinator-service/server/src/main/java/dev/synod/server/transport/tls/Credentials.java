@@ -17,9 +17,9 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain, X509Exten
         chain = List.copyOf(chain);
     }
 
-    /** When the node's own certificate becomes valid. */
+    /** When all certificates of the chain have become valid. */
     Instant start() {
-        return chain.getFirst().getNotBefore().toInstant();
+        return chain.stream().map(each -> each.getNotBefore().toInstant()).max(Instant::compareTo).orElseThrow();
     }
 
     /** When the node's own certificate expires. */

@@ -45,6 +45,17 @@ class EarlyCertificateTest {
         assertThat(tasks).isEmpty();
     }
 
+    @Test
+    void itAlsoWaitsForAnIntermediateCertificate() throws SSLException {
+        var valid = validFromHour(-1);
+        var intermediate = authority.signedBy(new Authority("root"), now.plus(Duration.ofHours(50))).getCertificate();
+
+        node.renew(new Credentials(valid.key(), List.of(valid.chain().getFirst(), intermediate), valid.roots()));
+
+        assertThat(presentedAfterHours(1)).isEqualTo(first.chain().getFirst());
+        assertThat(presentedAfterHours(1)).isEqualTo(valid.chain().getFirst());
+    }
+
     private Credentials validFromHour(int hour) {
         return Authority.credentials(authority.until(now.plus(Duration.ofHours(hour + 48)), "localhost"), authority);
     }
