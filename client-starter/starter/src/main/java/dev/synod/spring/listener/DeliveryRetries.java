@@ -61,13 +61,12 @@ final class DeliveryRetries {
         } else if (failed instanceof CursorChangedException) {
             LOG.warn(
                     "listener {} reads its row in synod_cursor again in {}: {}. The row was changed, or the database"
-                            + " was set back",
+                            + " was set back. A call that ran meanwhile was rolled back",
                     listener.name(), delay, failed.getMessage());
         } else if (failed instanceof CursorBeyondTopicException) {
             LOG.error(
-                    "listener {} has stopped: {}. Before you restart the application, set passed of its row in"
-                            + " synod_cursor: to 0 if the cluster is new, or to the topic's last event in the backup"
-                            + " if it was restored",
+                    "listener {} has stopped: {}. It goes on once you correct passed of its row in synod_cursor, for"
+                            + " example to 0 if the cluster is new. Do that before you restart the application",
                     listener.name(), failed.getMessage());
         } else if (failed instanceof SynodException.Refused refused && refused.type() == ProblemType.TRIMMED) {
             LOG.error(

@@ -96,6 +96,8 @@ final class ListenerLoop {
             flushAfterFailure();
             if (goesOn()) {
                 pauses.pause(failures.next(failed));
+            } else if (failed instanceof StaleReaderException) {
+                LOG.info("listener {} was taken over; its last transaction was rolled back", listener.name());
             } else {
                 LOG.debug("listener {} has stopped reading", listener.name(), failed);
             }

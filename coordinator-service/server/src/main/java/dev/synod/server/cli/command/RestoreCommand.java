@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
             "",
             "The new cluster's slots begin far above the snapshot's, and so do its fencing tokens. "
                     + "Never start the old cluster again: the new one does not know what the old one granted after the "
-                    + "snapshot."
+                    + "snapshot. For the same reason, stop the applications before the new cluster starts."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:the node is ready to start", " 1:no node was created; the message says why"},
