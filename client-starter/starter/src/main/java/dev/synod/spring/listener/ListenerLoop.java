@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -172,6 +173,9 @@ final class ListenerLoop {
 
     /** Calls the method with the event's causal context, so that its own events and requests come after the event. */
     private void call(Event event) {
+        if (!goesOn()) { // the cursor may have waited since the last check
+            throw new CancellationException("the reader has stopped");
+        }
         try {
             CausalContextHolder.runWith(
                     event.stamp().context(),

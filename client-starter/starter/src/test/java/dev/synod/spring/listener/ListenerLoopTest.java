@@ -30,6 +30,8 @@ class ListenerLoopTest {
     private OptionalLong cursor = OptionalLong.empty();
     private long leadEndsAt;
     private boolean isLeading;
+    private boolean losesLeadInMove;
+    private int calls;
 
     /** Events up to this one are only in an archive that does not answer. */
     private long archived;
@@ -53,6 +55,18 @@ class ListenerLoopTest {
         assertThat(bounds.hasReached(LAST + 1)).isFalse();
     }
 
+    /** A cursor may wait for the cluster or for a connection before it runs the work. */
+    @Test
+    void noCallBeginsIfTheLeadEndsWhileTheCursorWaits() throws NoSuchMethodException {
+        cursor = OptionalLong.of(0);
+        losesLeadInMove = true;
+
+        readUntil(LAST + 1);
+
+        assertThat(calls).isZero();
+        assertThat(cursor).hasValue(0);
+    }
+
     /** Leads until it has asked for this event, or waits for new ones. */
     private void readUntil(long sequence) throws NoSuchMethodException {
         leadEndsAt = sequence;
@@ -67,7 +81,7 @@ class ListenerLoopTest {
                     timers,
                     new Cursor(),
                     new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0),
-                    (reader, event, call) -> call.run());
+                    (reader, event, call) -> calls++);
             var listener = new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
             new ListenerLoop(listener, new Lead(), dependencies).run();
         }
@@ -85,7 +99,7 @@ class ListenerLoopTest {
         public List<Event> after(String topic, long sequence, Duration wait) {
             long next = sequence + 1;
             assertThat(next).as("an event that needs no archive").isGreaterThan(archived);
-            isLeading &= wait.isZero() && (next > LAST || next < leadEndsAt);
+            isLeading &= losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
             return next > LAST ? List.of() : List.of(event(topic, next));
         }
 
@@ -109,7 +123,10 @@ class ListenerLoopTest {
 
         @Override
         public void move(Reader reader, long sequence, Runnable work) {
-            throw new UnsupportedOperationException();
+            assertThat(losesLeadInMove).isTrue();
+            isLeading = false;
+            work.run();
+            cursor = OptionalLong.of(sequence);
         }
     }
 
