@@ -76,7 +76,7 @@ class HostileHandshakesIT {
             node.awaitReady(ClusterOfProcesses.START);
 
             assertThat(answerAfterHandshakes("TLSv1.3", 10)).startsWith("HTTP/1.1 404");
-            assertThat(answerAfterHandshakes("TLSv1.3", 200)).isEmpty();
+            assertThat(answerAfterHandshakes("TLSv1.3", 20)).isEmpty();
         }
     }
 
@@ -86,16 +86,28 @@ class HostileHandshakesIT {
         try (var node = start(directory)) {
             node.awaitReady(ClusterOfProcesses.START);
 
-            assertThat(bytesAfterHiddenUpdates(50)).isEqualTo(1_000);
-            assertThat(bytesAfterHiddenUpdates(3_000)).isLessThan(1_000);
+            assertThat(bytesAfterHiddenUpdates(3, 0)).isEqualTo(100);
+            assertThat(bytesAfterHiddenUpdates(50, 0)).isLessThan(100);
+            assertThat(bytesAfterHiddenUpdates(3_000, 0)).isLessThan(100);
         }
     }
 
-    private int bytesAfterHiddenUpdates(int count) throws IOException, GeneralSecurityException {
+    @Test
+    void aClientMayPadItsLastRecord(@TempDir Path directory) throws IOException, GeneralSecurityException {
+        try (var node = start(directory)) {
+            node.awaitReady(ClusterOfProcesses.START);
+
+            assertThat(bytesAfterHiddenUpdates(0, 4_000)).isEqualTo(100);
+        }
+    }
+
+    /** At most 100. A session ticket is longer, and an alert is shorter. */
+    private int bytesAfterHiddenUpdates(int count, int padding) throws IOException, GeneralSecurityException {
         try (var stranger = new Socket(InetAddress.getLoopbackAddress(), port)) {
             stranger.setSoTimeout(30_000);
-            new RawHandshake(stranger).run(hello(""), "1800000101".repeat(count));
-            return stranger.getInputStream().readNBytes(1_000).length;
+            var allowsTickets = "002d00020101";
+            new RawHandshake(stranger).run(hello(allowsTickets), "1800000101".repeat(count), padding);
+            return stranger.getInputStream().readNBytes(100).length;
         }
     }
 

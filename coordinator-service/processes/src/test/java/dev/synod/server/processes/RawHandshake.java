@@ -25,7 +25,7 @@ record RawHandshake(Socket socket) {
     private static final byte[] NOTHING = {};
 
     /** @param more messages in hex, which go into the same record as Finished */
-    void run(byte[] hello, String more) throws IOException, GeneralSecurityException {
+    void run(byte[] hello, String more, int paddingBytes) throws IOException, GeneralSecurityException {
         socket.getOutputStream().write(hello);
         var answer = HEX.formatHex(read());
         var transcript = HEX.formatHex(hello, HEADER, hello.length) + answer;
@@ -39,7 +39,7 @@ record RawHandshake(Socket socket) {
         transcript += HEX.formatHex(cipher(Cipher.DECRYPT_MODE, servers, rest.length).doFinal(rest))
                 .replaceFirst("16(00)*$", "");
         var proof = HEX.formatHex(mac(expand(own, "finished", NOTHING, 32), hash(transcript)));
-        byte[] last = HEX.parseHex("14000020" + proof + more + "16");
+        byte[] last = HEX.parseHex("14000020" + proof + more + "16" + "00".repeat(paddingBytes));
         socket.getOutputStream().write(header(last.length + TAG));
         socket.getOutputStream().write(cipher(Cipher.ENCRYPT_MODE, own, last.length + TAG).doFinal(last));
     }

@@ -14,14 +14,14 @@ import java.util.SequencedMap;
  */
 public final class HandshakeMemory<C> {
 
-    /** The most that was measured: 1 MB for a message of 32 KB. */
+    /** 1 MB for a hostile message of 32 KB. The worst that was measured took 57. */
     private static final int HEAP_PER_BYTE = 32;
 
     private final SequencedMap<C, Long> received = new LinkedHashMap<>();
     private final long most;
     private long total;
 
-    /** Allows an eighth of the heap. */
+    /** Allows an eighth of the heap, or nearly a quarter for the worst messages. */
     public HandshakeMemory() {
         this(Runtime.getRuntime().maxMemory() / 8 / HEAP_PER_BYTE);
     }

@@ -12,10 +12,11 @@ import javax.net.ssl.SSLSession;
  */
 final class EstablishedEngine extends SSLEngine {
 
-    /** Fifty updates or more. Clients send one after millions of records. */
+    /** Bytes. Also empty records and warnings count, which need no key. */
     private static final int MOST_WITHOUT_DATA = 2_200;
 
     private final SSLEngine engine;
+    private final KeyDerivations derivations = new KeyDerivations();
     private long bytesWithoutData;
 
     EstablishedEngine(SSLEngine engine) {
@@ -25,7 +26,7 @@ final class EstablishedEngine extends SSLEngine {
     @Override
     public SSLEngineResult unwrap(ByteBuffer source, ByteBuffer[] targets, int offset, int length) throws SSLException {
         requireFewUpdates(); // a caller may read again after a failure
-        var result = engine.unwrap(source, targets, offset, length);
+        var result = derivations.limit(() -> engine.unwrap(source, targets, offset, length));
         bytesWithoutData += result.bytesProduced() == 0 ? result.bytesConsumed() : 0;
         requireFewUpdates();
         return result;

@@ -5,10 +5,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import javax.net.ssl.ExtendedSSLSession;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.apache.tomcat.util.net.SecureNioChannel;
@@ -22,9 +20,6 @@ final class MeteredTlsChannel extends SecureNioChannel {
 
     private static final int MOST_SERVER_NAMES = 2;
     private static final int LONGEST_SERVER_NAME = 255;
-
-    /** A client without a certificate ends TLS 1.3 with 150 bytes. The JDK also accepts KeyUpdates in that record. */
-    private static final int LONGEST_ANONYMOUS_END = 512;
 
     private final HandshakeMemory<NioSocketWrapper> memory;
 
@@ -44,7 +39,7 @@ final class MeteredTlsChannel extends SecureNioChannel {
             throw new EOFException("the client has left during the handshake");
         }
         int arrived = netInBuffer.position();
-        var result = super.handshakeUnwrap(false);
+        var result = new KeyDerivations().limit(() -> super.handshakeUnwrap(false)); // updates can follow Finished
         int consumed = arrived - netInBuffer.position();
         memory.add(connection, consumed).forEach(NioSocketWrapper::close);
         if (connection.isClosed()) {
@@ -55,20 +50,7 @@ final class MeteredTlsChannel extends SecureNioChannel {
             session.invalidate(); // a resumed one is in the cache
             throw new SSLHandshakeException("the hello has too many signature schemes or server names");
         }
-        if (consumed > LONGEST_ANONYMOUS_END && hasFinishedAnonymously(engine)) {
-            throw new SSLHandshakeException("the last record of the handshake is too long");
-        }
         return result;
-    }
-
-    private static boolean hasFinishedAnonymously(SSLEngine engine) {
-        try {
-            return engine.getHandshakeSession() == null
-                    && engine.getSession().getProtocol().equals("TLSv1.3")
-                    && engine.getSession().getPeerCertificates().length == 0;
-        } catch (SSLPeerUnverifiedException anonymous) {
-            return true;
-        }
     }
 
     private static boolean isLarge(ExtendedSSLSession session) {
