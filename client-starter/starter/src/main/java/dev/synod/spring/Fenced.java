@@ -18,7 +18,8 @@ import java.lang.annotation.Target;
  *
  * <p>If the method joins the transaction of a caller, a new token is stored in that transaction. It then must not be
  * read-only, and the next holder waits until it ends, even if this process is paused. A listener whose cursor is in the
- * database is such a caller. Let the database end idle transactions: {@code idle_in_transaction_session_timeout}.
+ * database is such a caller, unless the listener's own method has this annotation for the same row, and no
+ * {@link DistributedLock}. Let the database end idle transactions: {@code idle_in_transaction_session_timeout}.
  *
  * <p>It does not protect anything outside this database: files, messages and other services have to compare the fencing
  * token themselves. Nor does it protect writes with R2DBC, even to the same database: only the JDBC transaction is

@@ -38,10 +38,6 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         return target == null ? call.getMethod().getDeclaringClass() : AopUtils.getTargetClass(target);
     }
 
-    private static FenceGuard guard(FenceGuards guards, MethodInvocation call) {
-        return guards.of(method(call), type(call));
-    }
-
     private static Lease lease(MethodInvocation call) {
         return CurrentLease.current().orElseThrow(() -> new IllegalStateException("@Fenced on "
                 + call.getMethod().getDeclaringClass().getName() + "." + call.getMethod().getName()
@@ -67,9 +63,14 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var lease = lease(call);
             lease.requireValid();
             if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-                explained(lease, () -> guard(guards, call).raise(names.of(call, lease), lease.fencingToken()));
+                explained(lease, () -> raise(method(call), type(call), call.getArguments(), lease));
             }
             return call.proceed();
+        }
+
+        @Override
+        public void raise(Method method, Class<?> target, @Nullable Object[] arguments, Lease lease) {
+            guards.of(method, target).raise(names.of(method, arguments, lease), lease.fencingToken());
         }
     }
 
@@ -85,7 +86,9 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
-            explained(lease, () -> guard(guards, call).guard(names.of(call, lease), lease.fencingToken()));
+            var method = method(call);
+            var name = names.of(method, call.getArguments(), lease);
+            explained(lease, () -> guards.of(method, type(call)).guard(name, lease.fencingToken()));
             return call.proceed();
         }
     }
@@ -100,9 +103,9 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             this.texts = texts;
         }
 
-        String of(MethodInvocation call, Lease lease) {
-            var template = templates.computeIfAbsent(method(call), this::template);
-            return template.isEmpty() ? lease.name() : template.get().of(call.getArguments());
+        String of(Method method, @Nullable Object[] arguments, Lease lease) {
+            var template = templates.computeIfAbsent(method, this::template);
+            return template.isEmpty() ? lease.name() : template.get().of(arguments);
         }
 
         Optional<NameTemplate> template(Method method) {

@@ -30,6 +30,11 @@ public interface CausalCursor {
      */
     void move(Reader reader, long sequence, Runnable work);
 
+    /** Whether {@link #move} runs the work in a transaction. If so, a fenced listener stores its token before that. */
+    default boolean isTransactional() {
+        return false;
+    }
+
     /** Moves the cursor past events that have been deleted, up to this sequence. */
     default void skip(Reader reader, long sequence) {
         move(reader, sequence, () -> {});

@@ -136,6 +136,11 @@ final class JdbcCursor implements CausalCursor {
     }
 
     @Override
+    public boolean isTransactional() {
+        return true;
+    }
+
+    @Override
     public void skip(Reader reader, long sequence) {
         alone.executeWithoutResult(status -> pass(reader, 0, sequence));
     }

@@ -157,6 +157,9 @@ final class ListenerLoop {
     }
 
     private void deliver(Event event) {
+        if (dependencies.cursor().isTransactional()) {
+            raiseFence(event);
+        }
         try {
             dependencies.cursor().move(reader, event.sequence(), () -> call(event));
         } catch (DeliveryException failed) {
@@ -169,6 +172,16 @@ final class ListenerLoop {
         }
         position = OptionalLong.of(event.sequence());
         failures.passed(event);
+    }
+
+    /** In the cursor's transaction, a new token would lock its guard row, and a pause would block the next reader. */
+    private void raiseFence(Event event) {
+        try {
+            listener.method().raiseFence(event, lead);
+        } catch (RuntimeException failed) {
+            // The call tries it again. A failure there counts as an attempt, so a bad event can still be skipped.
+            LOG.debug("listener {} cannot store its token before its transaction", listener.name(), failed);
+        }
     }
 
     /** Calls the method with the event's causal context, so that its own events and requests come after the event. */

@@ -4,16 +4,23 @@ import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.event.Event;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -27,11 +34,13 @@ final class ListenerMethod {
     private final Object bean;
     private final Method method;
     private final List<Argument> arguments;
+    private final List<FencingAdvice> fencing;
 
-    private ListenerMethod(Object bean, Method method, List<Argument> arguments) {
+    private ListenerMethod(Object bean, Method method, List<Argument> arguments, List<FencingAdvice> fencing) {
         this.bean = bean;
         this.method = method;
         this.arguments = arguments;
+        this.fencing = fencing;
     }
 
     private interface Argument {
@@ -70,7 +79,21 @@ final class ListenerMethod {
                     "Keep one, of a type that Jackson can read. An Event, a CausalStamp and a Leadership are allowed"
                             + " besides it.");
         }
-        return new ListenerMethod(bean, callable(method, bean), List.copyOf(arguments));
+        return new ListenerMethod(bean, callable(method, bean), List.copyOf(arguments), fencing(method, bean));
+    }
+
+    /** Empty unless the method is fenced with the token of the lead. The token of a lock is known only in the call. */
+    private static List<FencingAdvice> fencing(Method method, Object bean) {
+        if (!(bean instanceof Advised advised)
+                || !AnnotatedElementUtils.hasAnnotation(method, Fenced.class)
+                || AnnotatedElementUtils.hasAnnotation(method, DistributedLock.class)) {
+            return List.of();
+        }
+        return Stream.of(advised.getAdvisors())
+                .map(Advisor::getAdvice)
+                .filter(FencingAdvice.class::isInstance)
+                .map(FencingAdvice.class::cast)
+                .toList();
     }
 
     private static Method callable(Method method, Object bean) {
@@ -98,13 +121,27 @@ final class ListenerMethod {
         }
     }
 
+    private @Nullable Object[] arguments(Event event, Leadership lead) {
+        return arguments.stream().map(argument -> argument.of(event, lead)).toArray();
+    }
+
+    /** Stores the token of the lead in the guard row that the call with this event will check, if there is one. */
+    void raiseFence(Event event, Leadership lead) {
+        if (!fencing.isEmpty()) {
+            var target = AopUtils.getTargetClass(bean);
+            var given = arguments(event, lead);
+            var declared = AopUtils.getMostSpecificMethod(method, target);
+            fencing.forEach(advice -> advice.raise(declared, target, given, lead));
+        }
+    }
+
     /**
      * Calls the method with the event, under the lead.
      *
      * @throws DeliveryException with the method's exception
      */
     void call(Event event, Leadership lead) {
-        var given = arguments.stream().map(argument -> argument.of(event, lead)).toArray();
+        var given = arguments(event, lead);
         try {
             CurrentLease.<@Nullable Object, Exception>with(lead, () -> method.invoke(bean, given));
         } catch (InvocationTargetException thrown) {
