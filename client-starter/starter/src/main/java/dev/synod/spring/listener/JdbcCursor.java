@@ -43,7 +43,12 @@ final class JdbcCursor implements CausalCursor {
     private final TransactionTemplate alone;
     private final Events events;
 
-    private record Row(long token, long passed) {}
+    private record Row(long token, long passed) {
+
+        boolean isOfGenerationBefore(long newToken) {
+            return token > 0 && Generations.isLater(newToken, token);
+        }
+    }
 
     JdbcCursor(DataSource dataSource, PlatformTransactionManager transactions, Events events) {
         this.events = events;
@@ -71,15 +76,13 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public OptionalLong take(Reader reader) {
-        Objects.requireNonNull(alone.execute(status -> row(reader)))
-                .filter(row -> row.token() > 0) // else it was set by hand, and says nothing about the cluster
-                .filter(row -> Generations.isLater(reader.fencingToken(), row.token()))
-                .ifPresent(row -> followRestore(reader, row));
-        return Objects.requireNonNull(alone.execute(status -> raise(reader)));
+        return Objects.requireNonNull(alone.execute(status -> raise(reader))).stream()
+                .mapToLong(row -> row.token() == reader.fencingToken() ? row.passed() : followRestore(reader, row))
+                .findFirst();
     }
 
     /** The last reader may have passed events that the backup lacks. Their sequences now belong to other events. */
-    private void followRestore(Reader reader, Row row) {
+    private long followRestore(Reader reader, Row row) {
         long passed = new TopicBounds(events, reader.topic()).lastBeforeRestore(row.token(), row.passed());
         alone.executeWithoutResult(status -> {
             int moved = jdbc.update(
@@ -95,17 +98,32 @@ final class JdbcCursor implements CausalCursor {
                     "listener {} goes back from event {} to {} of {}: the cluster was restored from an earlier backup",
                     reader.name(), row.passed(), passed, reader.topic());
         }
+        return passed;
     }
 
-    private OptionalLong raise(Reader reader) {
-        int raised = jdbc.update(
-                "update synod_cursor set token = ? where topic = ? and name = ? and token <= ?",
-                reader.fencingToken(), reader.topic(), reader.name(), reader.fencingToken());
-        var row = row(reader);
-        if (raised == 0 && row.isPresent()) {
-            throw new StaleReaderException(reader);
+    /**
+     * Stores the reader's token, and then reads the row. Leaves a token from before a restore to
+     * {@link #followRestore}. A token below 1 was set by hand, and says nothing about the cluster.
+     */
+    private Optional<Row> raise(Reader reader) {
+        long token = reader.fencingToken();
+        try {
+            jdbc.update(
+                    "update synod_cursor set token = ?"
+                            + " where topic = ? and name = ? and (token < 1 or token between ? and ?)",
+                    token, reader.topic(), reader.name(), Generations.of(token) * Generations.LENGTH, token);
+            var row = row(reader);
+            if (row.isPresent() && row.get().token() != token && !row.get().isOfGenerationBefore(token)) {
+                throw new StaleReaderException(reader);
+            }
+            return row;
+        } catch (BadSqlGrammarException missing) {
+            throw new InvalidDataAccessResourceUsageException(
+                    "the table synod_cursor is missing or has other columns: set"
+                            + " synod.client.cursor.initialize=always, or create it with"
+                            + " dev/synod/spring/listener/schema-*.sql",
+                    missing);
         }
-        return row.stream().mapToLong(Row::passed).findFirst();
     }
 
     @Override
@@ -185,18 +203,10 @@ final class JdbcCursor implements CausalCursor {
     }
 
     private Optional<Row> row(Reader reader) {
-        try {
-            var rows = jdbc.query(
-                    "select token, passed from synod_cursor where topic = ? and name = ?",
-                    (columns, number) -> new Row(columns.getLong(1), columns.getLong(2)),
-                    reader.topic(), reader.name());
-            return rows.stream().findFirst();
-        } catch (BadSqlGrammarException missing) {
-            throw new InvalidDataAccessResourceUsageException(
-                    "the table synod_cursor is missing or has other columns: set"
-                            + " synod.client.cursor.initialize=always, or create it with"
-                            + " dev/synod/spring/listener/schema-*.sql",
-                    missing);
-        }
+        var rows = jdbc.query(
+                "select token, passed from synod_cursor where topic = ? and name = ?",
+                (columns, number) -> new Row(columns.getLong(1), columns.getLong(2)),
+                reader.topic(), reader.name());
+        return rows.stream().findFirst();
     }
 }
