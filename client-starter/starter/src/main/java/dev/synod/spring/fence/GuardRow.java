@@ -38,20 +38,27 @@ final class GuardRow {
 
     /** Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends. */
     void raise() {
-        inDatabase(() -> {
-            var dialect = Dialect.of(connection);
-            if (write(dialect.raise(), true) == 0) {
-                var found = read(dialect.look());
-                if (found.isEmpty()) {
-                    insert(dialect);
-                }
-                if (found.orElse(0) < token) {
-                    // Another transaction has inserted the row in the meantime, perhaps with a smaller token.
-                    write(dialect.raise(), true);
-                }
+        var warning = RowWaitWarning.schedule("synod_fence", name);
+        try {
+            inDatabase(this::store);
+        } finally {
+            warning.cancel();
+        }
+    }
+
+    private void store() throws SQLException {
+        var dialect = Dialect.of(connection);
+        if (write(dialect.raise(), true) == 0) {
+            var found = read(dialect.look());
+            if (found.isEmpty()) {
+                insert(dialect);
             }
-            require(read(dialect.confirm()));
-        });
+            if (found.orElse(0) < token) {
+                // Another transaction has inserted the row in the meantime, perhaps with a smaller token.
+                write(dialect.raise(), true);
+            }
+        }
+        require(read(dialect.confirm()));
     }
 
     /** Requires that the row has no larger token until this transaction ends. Replaces a smaller one. */

@@ -3,6 +3,7 @@ package dev.synod.spring.listener;
 import dev.synod.api.Generations;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
+import dev.synod.spring.fence.RowWaitWarning;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.sql.SQLException;
@@ -107,6 +108,7 @@ final class JdbcCursor implements CausalCursor {
      */
     private Optional<Row> raise(Reader reader) {
         long token = reader.fencingToken();
+        var warning = RowWaitWarning.schedule("synod_cursor", reader.name());
         try {
             jdbc.update(
                     "update synod_cursor set token = ?"
@@ -123,6 +125,8 @@ final class JdbcCursor implements CausalCursor {
                             + " synod.client.cursor.initialize=always, or create it with"
                             + " dev/synod/spring/listener/schema-*.sql",
                     missing);
+        } finally {
+            warning.cancel();
         }
     }
 
