@@ -24,6 +24,9 @@ public final class SessionRuns implements Runs {
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
 
+    /** A claim that finds its session ended goes on in the next one. Otherwise nobody might run the firing. */
+    private static final int MOST_SESSIONS = 2;
+
     private final SynodClient client;
     private final SessionKeeper keeper;
     private final Timers timers;
@@ -48,7 +51,22 @@ public final class SessionRuns implements Runs {
 
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
-        var active = session(claim);
+        for (int sessions = 1; ; sessions++) {
+            try {
+                return claimIn(session(claim), claim);
+            } catch (SynodException.Refused refused) {
+                if (!SessionKeeper.hasEnded(refused)) {
+                    throw refused;
+                }
+                if (sessions == MOST_SESSIONS) {
+                    throw new SynodException.Unavailable(
+                            "this process lost its session while it claimed a run of " + claim.job(), refused);
+                }
+            }
+        }
+    }
+
+    private Optional<ClaimedRun> claimIn(ActiveSession active, ClaimOptions claim) {
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));

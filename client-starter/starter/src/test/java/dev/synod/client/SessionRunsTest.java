@@ -79,6 +79,32 @@ class SessionRunsTest {
         assertThat(wasCutOff).describedAs("an interrupt closes the connection").isFalse();
     }
 
+    @ParameterizedTest
+    @EnumSource(value = ProblemType.class, names = {"NO_SUCH_SESSION", "SESSION_EXPIRED"})
+    void aClaimThatFindsItsSessionEndedIsRepeatedInTheNextOne(ProblemType type) {
+        refuse(type);
+        client.runs.add(() -> run(Run.State.claimed));
+
+        assertThat(claim().orElseThrow().isValid()).isTrue();
+        assertThat(keeper.session()).contains("s2");
+    }
+
+    @Test
+    void aClaimThatLosesTheNextSessionTooFindsSynodUnavailable() {
+        refuse(ProblemType.NO_SUCH_SESSION);
+        refuse(ProblemType.NO_SUCH_SESSION);
+
+        assertThatThrownBy(this::claim)
+                .isInstanceOf(SynodException.Unavailable.class)
+                .hasMessageContaining("lost its session");
+    }
+
+    private void refuse(ProblemType type) {
+        client.runs.add(() -> {
+            throw ScriptedClient.refused(type);
+        });
+    }
+
     @Test
     void aRunThatThisSessionHasFinishedIsOver() {
         client.runs.add(() -> run(Run.State.succeeded));
