@@ -105,7 +105,9 @@ final class ReloadingCertificate extends KeyStore.Builder {
             throw new CertificateException("tls.key does not fit tls.crt");
         }
         var store = Objects.requireNonNull(new PemSslStoreBundle(PemSslStore.of(chain, key), null).getKeyStore());
-        return new Parsed(files, store, own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+        var start = chain.stream().map(each -> each.getNotBefore().toInstant()).max(Instant::compareTo).orElseThrow();
+        // Only its own expiry counts: a caller may not need an expired certificate further up, such as an old root.
+        return new Parsed(files, store, start, own.getNotAfter().toInstant());
     }
 
     private static boolean fits(PrivateKey key, PublicKey certified) throws GeneralSecurityException {

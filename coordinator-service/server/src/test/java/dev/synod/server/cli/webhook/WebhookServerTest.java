@@ -161,6 +161,23 @@ class WebhookServerTest {
         assertThat(presented()).isEqualTo("CN=early");
     }
 
+    @Test
+    void itAlsoWaitsForAnIntermediateCertificate() throws Exception {
+        now = now.minusSeconds(600);
+        var intermediate = new CertificateBuilder()
+                .subject("CN=intermediate")
+                .setIsCertificateAuthority(true)
+                .notBefore(now.plusSeconds(60))
+                .buildIssuedBy(AUTHORITY);
+        renew("early", new CertificateBuilder(), intermediate);
+
+        assertThat(presented()).isEqualTo("CN=first");
+
+        now = now.plusSeconds(60);
+
+        assertThat(presented()).isEqualTo("CN=early");
+    }
+
     /** The clock of its issuer may be a little ahead. */
     @Test
     void itBeginsWithACertificateThatIsNotValidYet() throws Exception {
@@ -216,9 +233,13 @@ class WebhookServerTest {
         renew(name, new CertificateBuilder());
     }
 
-    /** As a kubelet does it: both files in a new directory, and then one link changes. */
     private void renew(String name, CertificateBuilder certificate) throws Exception {
-        var leaf = certificate.subject("CN=" + name).addSanDnsName("localhost").buildIssuedBy(AUTHORITY);
+        renew(name, certificate, AUTHORITY);
+    }
+
+    /** As a kubelet does it: both files in a new directory, and then one link changes. */
+    private void renew(String name, CertificateBuilder certificate, X509Bundle issuer) throws Exception {
+        var leaf = certificate.subject("CN=" + name).addSanDnsName("localhost").buildIssuedBy(issuer);
         var version = Files.createDirectory(secret.resolve(".." + name));
         Files.writeString(version.resolve("tls.crt"), leaf.getCertificatePathPEM());
         Files.writeString(version.resolve("tls.key"), leaf.getPrivateKeyPEM());
