@@ -49,7 +49,7 @@ class IssuerDiscoveryTest {
                 assertThatThrownBy(() -> door.authenticate(token)).isInstanceOf(IssuerUnavailableException.class);
             }
         }
-        assertThat(attempts).hasValueLessThan(2);
+        assertThat(attempts).hasValue(1);
     }
 
     @Test
