@@ -28,6 +28,12 @@ record ApiRequest(
 
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
 
+    ApiRequest withPatienceAtMost(Duration limit) {
+        return patience.compareTo(limit) <= 0
+                ? this
+                : new ApiRequest(method, path, variables, body, idempotencyKey, waitAtMost, timeout, limit);
+    }
+
     /** Whether the request changes nothing, so that it is safe to lose its answer. */
     boolean isRead() {
         return method.equals(HttpMethod.GET);

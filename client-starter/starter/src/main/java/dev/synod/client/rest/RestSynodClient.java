@@ -231,16 +231,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     /** Retries for a short time only: a later attempt could reach a restored cluster, and skip its events. */
     @Override
     public Cursor moveCursor(String topic, String consumer, long sequence) {
-        var request = new ApiRequest(
-                HttpMethod.PUT,
-                "/v1/topics/{topic}/consumers/{consumer}",
-                List.of(topic, consumer),
-                Optional.of(json.text(new CursorRequest(Optional.of(sequence)))),
-                Optional.empty(),
-                Duration.ZERO,
-                settings.answerTimeout(),
-                settings.patience().compareTo(MOVING) < 0 ? settings.patience() : MOVING);
-        return json.read(endpoints.settle(request), Cursor.class);
+        var body = new CursorRequest(Optional.of(sequence));
+        var request = putRequest("/v1/topics/{topic}/consumers/{consumer}", body, Duration.ZERO, topic, consumer);
+        return json.read(endpoints.settle(request.withPatienceAtMost(MOVING)), Cursor.class);
     }
 
     @Override
