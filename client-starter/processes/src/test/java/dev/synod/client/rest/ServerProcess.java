@@ -18,6 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 /** A server of one node, as this checkout starts it, with a directory and a port of its own. */
 public final class ServerProcess implements AutoCloseable {
 
+    public static final String LAUNCHER = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
+
     private static final Duration START = Duration.ofSeconds(90);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -62,7 +64,7 @@ public final class ServerProcess implements AutoCloseable {
         this.health = health;
         log = directory.resolve("server.log");
         var line = new ArrayList<>(List.of(
-                Path.of("..", "..", "synod").toAbsolutePath().normalize().toString(),
+                LAUNCHER,
                 "server",
                 "--server.port=" + address.getPort(),
                 "--synod.node.data-dir=" + directory.resolve("data")));

@@ -100,8 +100,8 @@ class KnownApplicationIT {
 
     /** What the command line prints; it does not trust the certificate. */
     private static String status(ServerProcess server, Path token) throws IOException, InterruptedException {
-        var synod = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
-        var process = new ProcessBuilder(synod, "status", "--url=" + server.address(), "--token-file=" + token)
+        var process = new ProcessBuilder(
+                        ServerProcess.LAUNCHER, "status", "--url=" + server.address(), "--token-file=" + token)
                 .redirectErrorStream(true)
                 .start();
         var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -112,7 +112,7 @@ class RestoredClusterIT {
     }
 
     private void synod(String... arguments) throws IOException, InterruptedException {
-        var line = new ArrayList<>(List.of(Path.of("..", "..", "synod").toAbsolutePath().normalize().toString()));
+        var line = new ArrayList<>(List.of(ServerProcess.LAUNCHER));
         line.addAll(List.of(arguments));
         var process = new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
