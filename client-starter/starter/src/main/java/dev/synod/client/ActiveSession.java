@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import dev.synod.api.Session;
 import dev.synod.client.SynodSession.Tenure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 class ActiveSession {
 
     private final String session;
+    private final long openedPosition;
     private final Timers timers;
     private final LateRequests late = new LateRequests();
     private final SessionClock clock = new SessionClock();
@@ -25,14 +27,19 @@ class ActiveSession {
     /** Read without a lock. It moves backwards only when the session ends. */
     private volatile long deadline;
 
-    ActiveSession(String session, Timers timers, long deadline) {
-        this.session = session;
+    ActiveSession(Session session, Timers timers, long deadline) {
+        this.session = session.id();
+        openedPosition = session.openedPosition();
         this.timers = timers;
         this.deadline = deadline;
     }
 
     String session() {
         return session;
+    }
+
+    long openedPosition() {
+        return openedPosition;
     }
 
     Timers timers() {

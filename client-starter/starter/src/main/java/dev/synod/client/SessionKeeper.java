@@ -57,7 +57,6 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     /** Whether somebody has asked for the first session since the start or close. */
     private boolean isOpening;
     private long confirmed;
-    private volatile long openedPosition;
     private volatile String lastFailure = "no answer yet";
     private volatile boolean hasKeepAliveFailed;
 
@@ -199,8 +198,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
 
     /** A restored cluster may know the session, but not what it has released, read or published since the backup. */
     private void endIfRestored(long position) {
-        var now = active; // read first: it is written last
-        if (now.isPresent() && Generations.isLater(position, openedPosition)) {
+        var now = active;
+        if (now.isPresent() && Generations.isLater(position, now.get().openedPosition())) {
             LOG.warn("the cluster was restored from a backup, so the session {} is given up", now.get().session());
             now.get().markRestored();
             ended(now.get());
@@ -253,7 +252,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     }
 
     private void begin(CompletableFuture<ActiveSession> wanted, Session session, long sent) {
-        var begun = live(session.id(), deadline(sent));
+        var begun = live(session, deadline(sent));
         synchronized (lock) {
             if (!isWanted(wanted)) {
                 executor.execute(() -> closeQuietly(session.id()));
@@ -261,7 +260,6 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             }
             confirmed = sent;
             hasKeepAliveFailed = false;
-            openedPosition = session.openedPosition();
             active = Optional.of(begun);
             tell(State.SAFE);
         }
@@ -276,7 +274,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         return sent + settings.sure();
     }
 
-    ActiveSession live(String session, long deadline) {
+    ActiveSession live(Session session, long deadline) {
         return new ActiveSession(session, timers, deadline);
     }
 

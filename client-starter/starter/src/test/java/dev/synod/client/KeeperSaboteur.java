@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import dev.synod.api.Session;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +26,7 @@ enum KeeperSaboteur implements LeaseLaw.Keepers {
         public SessionKeeper make(SynodClient client, HandTimers timers) {
             return new Keeper(client, timers) {
                 @Override
-                ActiveSession live(String session, long deadline) {
+                ActiveSession live(Session session, long deadline) {
                     return new ActiveSession(session, timers, deadline) {
                         @Override
                         boolean isAlive() {
@@ -43,7 +44,7 @@ enum KeeperSaboteur implements LeaseLaw.Keepers {
         public SessionKeeper make(SynodClient client, HandTimers timers) {
             return new Keeper(client, timers) {
                 @Override
-                ActiveSession live(String session, long deadline) {
+                ActiveSession live(Session session, long deadline) {
                     return new Revived(session, timers, deadline);
                 }
             };
@@ -56,7 +57,7 @@ enum KeeperSaboteur implements LeaseLaw.Keepers {
         public SessionKeeper make(SynodClient client, HandTimers timers) {
             return new Keeper(client, timers) {
                 @Override
-                ActiveSession live(String session, long deadline) {
+                ActiveSession live(Session session, long deadline) {
                     return new ActiveSession(session, timers, deadline) {
                         private final List<SessionLease> late = new ArrayList<>();
 
@@ -92,7 +93,7 @@ enum KeeperSaboteur implements LeaseLaw.Keepers {
 
         private long until;
 
-        Revived(String session, Timers timers, long deadline) {
+        Revived(Session session, Timers timers, long deadline) {
             super(session, timers, deadline);
             until = deadline;
         }
