@@ -2,12 +2,15 @@ package dev.synod.server.transport;
 
 import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
+import dev.synod.server.tls.KeyDerivations;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 /**
  * The TLS of a connection that somebody else opened. Until the handshake is over, that may be anybody. So its steps run
@@ -15,7 +18,12 @@ import javax.net.ssl.SSLEngine;
  */
 final class IncomingTls extends SslHandler {
 
+    /** After so many bytes, a peer may update its keys again. The JDK does that after 128 GiB. */
+    static final long BYTES_PER_LIMIT = 16L << 20;
+
     private final HandshakeMemory<Channel> memory;
+    private KeyDerivations derivations = new KeyDerivations();
+    private long bytesOfLimit;
 
     IncomingTls(SSLEngine engine, Channel channel, Handshakes handshakes, HandshakeMemory<Channel> memory) {
         super(engine, step -> handshakes.add(
@@ -50,6 +58,27 @@ final class IncomingTls extends SslHandler {
             memory.add(context.channel(), bytes.readableBytes()).forEach(IncomingTls::drop);
         }
         super.channelRead(context, message);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> decoded) throws SSLException {
+        if (bytesOfLimit >= BYTES_PER_LIMIT) {
+            derivations = new KeyDerivations();
+            bytesOfLimit = 0;
+        }
+        int before = bytes.readableBytes();
+        bytesOfLimit += derivations.limit(() -> {
+            super.decode(context, bytes, decoded);
+            return before - bytes.readableBytes();
+        });
+    }
+
+    /** A step can fail after its client has left. No handler is there any more, so Netty would log a trace. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) throws Exception {
+        if (!context.isRemoved()) {
+            super.exceptionCaught(context, cause);
+        }
     }
 
     /** Netty would also close the engine, whose lock a running step holds. */

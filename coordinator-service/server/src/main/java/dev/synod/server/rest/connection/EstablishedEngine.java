@@ -1,5 +1,6 @@
 package dev.synod.server.rest.connection;
 
+import dev.synod.server.tls.KeyDerivations;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;

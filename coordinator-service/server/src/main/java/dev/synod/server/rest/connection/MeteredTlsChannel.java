@@ -1,6 +1,7 @@
 package dev.synod.server.rest.connection;
 
 import dev.synod.server.tls.HandshakeMemory;
+import dev.synod.server.tls.KeyDerivations;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;

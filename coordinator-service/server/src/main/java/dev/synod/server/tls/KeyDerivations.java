@@ -1,4 +1,4 @@
-package dev.synod.server.rest.connection;
+package dev.synod.server.tls;
 
 import java.security.Provider;
 import java.security.ProviderException;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * the JDK processes all of them in one call. But it asks the security providers for each key, so a provider can count
  * and end that call. Decision 28 has the reasons. Source: RFC 8446, sections 4.6.3 and 5.1.
  */
-final class KeyDerivations {
+public final class KeyDerivations {
 
     /** Enough for a handshake, or for ten updates of both directions. */
     static final int MOST = 64;
@@ -25,7 +25,7 @@ final class KeyDerivations {
     private int count;
 
     /** Runs a step of TLS. Fails as soon as all steps together have derived too many keys, and ever after. */
-    <T, X extends Exception> T limit(ScopedValue.CallableOp<T, X> step) throws X, SSLException {
+    public <T, X extends Exception> T limit(ScopedValue.CallableOp<T, X> step) throws X, SSLException {
         if (count > MOST) {
             throw new SSLException("the client has sent too many key updates");
         }

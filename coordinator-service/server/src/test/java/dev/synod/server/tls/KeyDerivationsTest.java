@@ -1,4 +1,4 @@
-package dev.synod.server.rest.connection;
+package dev.synod.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
