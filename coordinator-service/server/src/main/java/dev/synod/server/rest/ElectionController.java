@@ -4,6 +4,7 @@ import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
+import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.server.rest.http.AcceptsListingParameters;
@@ -167,7 +168,11 @@ class ElectionController {
         /** The most that a candidate keeps in memory, with its value. */
         private static final long CANDIDATE_BYTES = 1_500;
 
-        /** A stream keeps its first and its last news for long, so they lose the election when it is written. */
+        /**
+         * A stream keeps its first and its last news for long, so they lose the election when it is written.
+         *
+         * @param position the client needs only changes after this one
+         */
         record News(Queue<Election> unwritten, long position) {
 
             News(Election election) {
@@ -177,21 +182,32 @@ class ElectionController {
 
         @Override
         public Result<News> begin() {
-            return elections.election(election, request).map(News::new);
+            var now = elections.election(election, request);
+            if (now instanceof Result.Ok<Election> ok && hasSeen(ok.body().position(), ok.position().number())) {
+                return now.map(_ -> new News(new ArrayDeque<>(), last.orElseThrow()));
+            }
+            return now.map(News::new);
+        }
+
+        /** A later id proves nothing if it is from before a restore, or from an earlier installation. */
+        boolean hasSeen(long change, long ledger) {
+            boolean mayLag = request.consistency().equals(Optional.of("local"));
+            return last.filter(id -> id == change || (id > change && !Generations.isLater(ledger, id)))
+                    .filter(id -> id <= ledger || mayLag)
+                    .isPresent();
         }
 
         @Override
         public Waited<Optional<News>> next(News seen, Duration within) {
-            long after = Math.max(seen.position(), last.orElse(0L));
-            return elections.next(election, after, within, request) instanceof Waited.Answered(var changed)
+            return elections.next(election, seen.position(), within, request) instanceof Waited.Answered(var changed)
                     ? new Waited.Answered<>(changed.map(News::new))
                     : new Waited.Closing<>();
         }
 
         @Override
         public void write(News news, OutputStream client) throws IOException {
-            var changed = news.unwritten().remove();
-            if (last.isEmpty() || news.position() > last.get()) {
+            var changed = news.unwritten().poll();
+            if (changed != null) {
                 unread.write(connection, CANDIDATE_BYTES * changed.candidates().size(), () -> StreamReplies.write(
                         "event: leader\nid: " + news.position(), changed, mapper, client));
             }

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -96,6 +97,35 @@ class StreamsTest {
         try (Open stream = open(Optional.of(first))) {
             assertThat(stream.event().get(1)).isNotEqualTo("id: " + first);
         }
+    }
+
+    @Test
+    void beginAgainForAnIdOfAnEarlierInstallation() throws IOException {
+        enter("a");
+        long position = http.get(election).number("position");
+
+        try (Open stream = open(Optional.of(position + 1_000_000))) {
+            assertThat(stream.event()).contains("id: " + position);
+            http.delete(election + "/candidates/a").is(204);
+            assertThat(stream.event()).contains("id: " + http.get(election).number("position"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "36, 40, linearizable, true",
+        "36, 1000000000020, linearizable, false",
+        "9, 1000000000020, linearizable, true",
+        "36, 20, local, true"
+    })
+    void trustALaterIdOnlyWithoutARestore(long id, long ledger, String consistency, boolean hasSeen) {
+        var request = new MockHttpServletRequest();
+        request.setParameter("consistency", consistency);
+        request.setQueryString("consistency=" + consistency);
+        var stream = new ElectionStream(
+                elections, mapper, "e", Optional.of(id), contexts.of(request), new UnreadAnswers(1), () -> false);
+
+        assertThat(stream.hasSeen(9, ledger)).isEqualTo(hasSeen);
     }
 
     /** For the client, the answer is complete after the headers. So it uses the connection again. */
