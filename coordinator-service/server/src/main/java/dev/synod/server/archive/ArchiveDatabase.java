@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.server.database.RowStore;
 import dev.synod.server.database.Schema;
+import dev.synod.server.database.SqlStates;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -71,7 +72,15 @@ final class ArchiveDatabase implements AutoCloseable {
 
     /** Runs the work in one transaction. */
     <T> T write(Supplier<T> work) {
-        return rows.write(work);
+        try {
+            return rows.write(work);
+        } catch (RuntimeException failed) {
+            if (SqlStates.tellsOf(failed, SqlStates.READ_ONLY)) {
+                // Such connections pass the pool's check, but stay read-only: for example on a demoted primary.
+                pool.getHikariPoolMXBean().softEvictConnections();
+            }
+            throw failed;
+        }
     }
 
     /** Runs the work in one read-only transaction. */

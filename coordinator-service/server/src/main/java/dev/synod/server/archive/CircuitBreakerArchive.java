@@ -5,6 +5,7 @@ import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.server.archive.ArchiveStatus.Failure;
+import dev.synod.server.database.SqlStates;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventArchive;
 import dev.synod.service.EventFilter;
@@ -19,7 +20,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,7 +166,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             throw new ArchiveUnavailableException(
                     "the archive's database failed, and is not used for a moment", leftAlone);
         } catch (RuntimeException failed) {
-            throw new ArchiveUnavailableException("the archive's database failed: " + reason(failed), failed);
+            throw new ArchiveUnavailableException("the archive's database failed: " + SqlStates.reason(failed), failed);
         }
     }
 
@@ -176,7 +176,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             return work.get();
         } catch (RuntimeException failed) {
             var remedy = failed instanceof ForeignArchiveException ? USE_ANOTHER : REPAIR;
-            failure = Optional.of(new Failure(reason(failed), remedy));
+            failure = Optional.of(new Failure(SqlStates.reason(failed), remedy));
             throw failed;
         }
     }
@@ -199,14 +199,6 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
                 // One call tries the database; there is nothing to log yet.
             }
         }
-    }
-
-    /** The message of the innermost cause, in one line. */
-    private static String reason(Throwable failure) {
-        var innermost = Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
-                .limit(20)
-                .reduce(failure, (outer, inner) -> inner);
-        return String.valueOf(innermost.getMessage()).lines().map(String::strip).findFirst().orElse("no reason given");
     }
 
     @Override

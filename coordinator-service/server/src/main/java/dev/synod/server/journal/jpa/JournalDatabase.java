@@ -2,6 +2,7 @@ package dev.synod.server.journal.jpa;
 
 import dev.synod.server.database.RowStore;
 import dev.synod.server.database.Schema;
+import dev.synod.server.database.SqlStates;
 import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import java.util.List;

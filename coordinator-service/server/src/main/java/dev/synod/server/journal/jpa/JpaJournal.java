@@ -5,6 +5,7 @@ import dev.synod.node.Snapshot;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
+import dev.synod.server.database.SqlStates;
 import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.record.RecordCodec;
 import dev.synod.server.journal.storage.DamagedJournalException;

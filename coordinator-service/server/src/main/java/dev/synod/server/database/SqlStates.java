@@ -1,22 +1,24 @@
-package dev.synod.server.journal.jpa;
+package dev.synod.server.database;
 
 import java.sql.SQLException;
 import java.util.stream.Stream;
 
 /** Finds the database's own error inside an exception. */
-final class SqlStates {
+public final class SqlStates {
 
-    static final String DISK_FULL = "53100";
+    public static final String DISK_FULL = "53100";
+    public static final String READ_ONLY = "25006";
 
     private SqlStates() {}
 
-    static boolean tellsOf(Throwable failure, String state) {
+    /** Whether a cause has this SQLSTATE. */
+    public static boolean tellsOf(Throwable failure, String state) {
         return causes(failure)
                 .anyMatch(cause -> cause instanceof SQLException said && state.equals(said.getSQLState()));
     }
 
     /** The message of the innermost cause, in one line. */
-    static String reason(Throwable failure) {
+    public static String reason(Throwable failure) {
         var innermost = causes(failure).reduce(failure, (outer, inner) -> inner);
         return String.valueOf(innermost.getMessage()).lines().map(String::strip).findFirst().orElse("no reason given");
     }
