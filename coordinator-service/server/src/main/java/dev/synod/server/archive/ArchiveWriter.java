@@ -72,10 +72,13 @@ public final class ArchiveWriter implements AutoCloseable {
     private void run() {
         while (running) {
             try {
-                if (!step()) {
+                boolean more = step();
+                archive.stepSucceeded();
+                if (!more) {
                     LockSupport.parkNanos(PAUSE.toNanos());
                 }
             } catch (ArchiveUnavailableException unavailable) {
+                archive.stepFailed();
                 reached = Optional.empty(); // the outcome of the last transaction is unknown
                 LockSupport.parkNanos(PAUSE.toNanos());
             } catch (RuntimeException unexpected) {

@@ -58,13 +58,16 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private volatile Optional<Archive> archive = Optional.empty();
     private volatile Optional<Failure> failure = Optional.empty();
     private volatile boolean isOwn;
-    private boolean told;
+    private volatile boolean isFailing;
+
+    /** The writer's failures in a row. A database with a full disk still answers reads, which close the breaker. */
+    private long failedSteps;
 
     /** Does not connect yet. */
     public CircuitBreakerArchive(ArchiveSettings settings, Function<StampedEvent, String> json) {
         this.settings = settings;
         this.json = json;
-        breaker.getEventPublisher().onStateTransition(event -> log(event.getStateTransition().getToState()));
+        breaker.getEventPublisher().onStateTransition(_ -> updateStatus());
     }
 
     ArchiveSettings settings() {
@@ -114,7 +117,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     /** Leaves a connection to the writer. A reader that waits in vain does not count as a failure of the database. */
     private void awaitTurn() {
-        long patience = failure().isPresent() ? 0 : ArchiveDatabase.PATIENCE.toMillis();
+        long patience = isBreakerClosed() ? ArchiveDatabase.PATIENCE.toMillis() : 0;
         try {
             if (!readers.tryAcquire(patience, TimeUnit.MILLISECONDS)) {
                 throw new ArchiveUnavailableException("the archive has too many readers");
@@ -145,12 +148,25 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         return ask(reader -> reader.knowing(event, limit));
     }
 
-    /** Why the database is not used at the moment; empty if it works. */
+    /** Why the database fails at the moment; empty if it works. */
     public Optional<Failure> failure() {
-        return switch (breaker.getState()) {
-            case OPEN, FORCED_OPEN, HALF_OPEN -> failure;
-            case CLOSED, DISABLED, METRICS_ONLY -> Optional.empty();
-        };
+        return isFailing ? failure : Optional.empty();
+    }
+
+    /** Notes that the database failed a step of the writer. */
+    synchronized void stepFailed() {
+        failedSteps++;
+        updateStatus();
+    }
+
+    /** Notes that the writer has written, or has nothing to write. */
+    synchronized void stepSucceeded() {
+        failedSteps = 0;
+        updateStatus();
+    }
+
+    private boolean isBreakerClosed() {
+        return breaker.getState() == CircuitBreaker.State.CLOSED;
     }
 
     private Archive opened() {
@@ -182,22 +198,16 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     }
 
     /** Logs one line when the database fails, and one when it works again. */
-    private synchronized void log(CircuitBreaker.State state) {
-        switch (state) {
-            case OPEN, FORCED_OPEN -> {
-                if (!told) {
-                    failure.ifPresent(it -> LOG.warn("archive={} fails: {}; events wait in the replicated state. {}",
-                            settings, it.reason(), it.remedy()));
-                }
-                told = true;
+    private synchronized void updateStatus() {
+        if (!isBreakerClosed() || failedSteps >= RULES.getMinimumNumberOfCalls()) {
+            if (!isFailing) {
+                failure.ifPresent(it -> LOG.warn("archive={} fails: {}; events wait in the replicated state. {}",
+                        settings, it.reason(), it.remedy()));
             }
-            case CLOSED, DISABLED, METRICS_ONLY -> {
-                LOG.info("archive={} works again", settings);
-                told = false;
-            }
-            case HALF_OPEN -> {
-                // One call tries the database; there is nothing to log yet.
-            }
+            isFailing = true;
+        } else if (isFailing && failedSteps == 0) {
+            LOG.info("archive={} works again", settings);
+            isFailing = false;
         }
     }
 
