@@ -135,6 +135,7 @@ final class ArchiveDatabase implements AutoCloseable {
                 config.addDataSourceProperty("socketTimeout", Long.toString(ANSWER.toSeconds()));
                 config.addDataSourceProperty("tcpKeepAlive", "true");
                 config.addDataSourceProperty("reWriteBatchedInserts", "true");
+                config.addDataSourceProperty("logServerErrorDetail", "false"); // keeps events out of the log
                 config.setConnectionInitSql(AT_FIRST);
                 config.setIsolateInternalQueries(true); // otherwise a rollback by the pool would undo the settings
             }

@@ -74,7 +74,7 @@ public final class Postgres {
     }
 
     /** Another database of the same server, {@code /name}. */
-    Postgres at(String path) {
+    public Postgres at(String path) {
         return new Postgres(server, path);
     }
 
