@@ -287,6 +287,8 @@ class ProblemsTest {
         people.advance(Duration.ofSeconds(1));
 
         assertThat(codes(people.problems(follower, ReadAccess.ALL))).containsExactly("disk-full");
+        assertThat(people.problems(follower, ReadAccess.ALL).toString())
+                .contains("synod.node.data-dir", "synod.journal.url");
         people.advance(Duration.ofSeconds(15));
         assertThat(codes(problems())).containsExactly("node-does-not-vote");
     }

@@ -31,6 +31,11 @@ public final class NodeProblems {
     /** The same for what cannot make room for events, in percent of their limit. */
     public static final int NEARLY_FULL_FOR_EVENTS = 90;
 
+    /** What to do if the journal has no room, in files or in a database. */
+    public static final String FREE_SPACE = "Free space on the journal's volume, or enlarge it: that of the database if"
+            + " synod.journal.url is set, otherwise that of synod.node.data-dir. The node then goes on by itself. Do"
+            + " not delete the journal's files or rows.";
+
     /** A node takes a snapshot about every 50,000 slots. */
     private static final long OLD_SNAPSHOT = 250_000;
 
@@ -136,8 +141,7 @@ public final class NodeProblems {
                     "disk-full",
                     Severity.error,
                     "has no room on its disk, so it cannot vote or cannot catch up.",
-                    "Free space on the volume, or enlarge it. The node then goes on by itself. Do not delete anything"
-                            + " in its data directory.");
+                    FREE_SPACE);
         }
         if (storage.slow()) {
             add(

@@ -17,6 +17,11 @@ public final class SqlStates {
                 .anyMatch(cause -> cause instanceof SQLException said && state.equals(said.getSQLState()));
     }
 
+    /** Whether the database, its driver or the pool caused the failure. */
+    public static boolean isFromDatabase(Throwable failure) {
+        return causes(failure).anyMatch(SQLException.class::isInstance);
+    }
+
     /** The message of the innermost cause, in one line. */
     public static String reason(Throwable failure) {
         var innermost = causes(failure).reduce(failure, (outer, inner) -> inner);

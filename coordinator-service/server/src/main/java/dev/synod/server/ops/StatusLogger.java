@@ -93,7 +93,8 @@ public final class StatusLogger {
             withoutRoom = keeping.diskFull();
             if (withoutRoom) {
                 LOG.error(
-                        "node={} disk full: it does not vote, or cannot catch up, until there is room", status.self());
+                        "node={} disk full: it does not vote, or cannot catch up, until there is room. {}",
+                        status.self(), NodeProblems.FREE_SPACE);
             } else {
                 tell(status, "disk no longer full");
             }

@@ -4,6 +4,7 @@ import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
 import dev.synod.node.NodeStatus;
 import dev.synod.service.ProblemService;
+import dev.synod.service.explanation.NodeProblems;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -50,9 +51,8 @@ public final class StorageHealth implements HealthIndicator, ProblemService.Sour
                     .withDetail("reason", "disk-full")
                     .withDetail(
                             "sentence",
-                            "The disk has no room, so this node does not vote, or cannot catch up. Nothing is lost."
-                                    + " Free space on the disk of synod.node.data-dir; the node then goes on by"
-                                    + " itself.");
+                            "The disk has no room, so this node does not vote, or cannot catch up. Nothing is lost. "
+                                    + NodeProblems.FREE_SPACE);
         }
         return Health.up();
     }

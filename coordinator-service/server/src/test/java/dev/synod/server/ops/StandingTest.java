@@ -59,7 +59,8 @@ class StandingTest {
 
             assertThat(full.getStatus()).isEqualTo(Status.UP);
             assertThat(full.getDetails()).containsEntry("reason", "disk-full");
-            assertThat(String.valueOf(full.getDetails().get("sentence"))).contains("Free space", "synod.node.data-dir");
+            assertThat(String.valueOf(full.getDetails().get("sentence")))
+                    .contains("Free space", "synod.node.data-dir", "synod.journal.url");
             assertThat(new StorageHealth(() -> FOLLOWING, Optional.empty()).health().getStatus())
                     .isEqualTo(Status.UP);
         }
@@ -222,6 +223,7 @@ class StandingTest {
 
             assertThat(output.toString())
                     .containsOnlyOnce("disk full: it does not vote")
+                    .contains("synod.node.data-dir", "synod.journal.url")
                     .containsOnlyOnce("slow disk")
                     .containsOnlyOnce("disk no longer full");
         }

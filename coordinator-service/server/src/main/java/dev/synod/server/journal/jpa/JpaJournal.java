@@ -41,6 +41,7 @@ public final class JpaJournal implements Journal {
     /** Below PostgreSQL's limit for one value. */
     private static final int LARGEST = 512 << 20;
 
+    private final DatabaseSettings settings;
     private final JournalDatabase database;
     private final WriteFence fence;
 
@@ -58,7 +59,8 @@ public final class JpaJournal implements Journal {
 
     private volatile State state = State.UNREAD;
 
-    private JpaJournal(JournalDatabase database, WriteFence fence) {
+    private JpaJournal(DatabaseSettings settings, JournalDatabase database, WriteFence fence) {
+        this.settings = settings;
         this.database = database;
         this.fence = fence;
     }
@@ -76,9 +78,10 @@ public final class JpaJournal implements Journal {
 
     /** Opens the journal of the node, or creates it if the database has none. */
     public static JpaJournal open(DatabaseSettings settings, Identity identity) {
-        JournalDatabase database = doing("opened", () -> JournalDatabase.open(settings, identity));
+        JournalDatabase database = doing(settings, "opened", () -> JournalDatabase.open(settings, identity));
         try {
-            return new JpaJournal(database, doing("opened", () -> WriteFence.take(database, identity)));
+            var fence = doing(settings, "opened", () -> WriteFence.take(database, identity));
+            return new JpaJournal(settings, database, fence);
         } catch (RuntimeException | Error failed) {
             database.close();
             throw failed;
@@ -108,7 +111,7 @@ public final class JpaJournal implements Journal {
             if (state == State.CLOSED) {
                 throw new IllegalStateException("the journal is closed");
             }
-            return doing("read", fence::snapshot);
+            return doing(settings, "read", fence::snapshot);
         } finally {
             beside.readLock().unlock();
         }
@@ -229,7 +232,7 @@ public final class JpaJournal implements Journal {
         state = State.CLOSED;
         beside.writeLock().lock();
         try {
-            doing("closed", () -> {
+            doing(settings, "closed", () -> {
                 database.close();
                 return true;
             });
@@ -256,20 +259,25 @@ public final class JpaJournal implements Journal {
      */
     private <T> T changing(String done, Supplier<T> work) {
         try {
-            return doing(done, work);
+            return doing(settings, done, work);
         } catch (RuntimeException | Error failed) {
             state = state == State.CLOSED ? State.CLOSED : State.FAILED;
             throw failed;
         }
     }
 
-    private static <T> T doing(String done, Supplier<T> work) {
+    private static <T> T doing(DatabaseSettings settings, String done, Supplier<T> work) {
         try {
             return work.get();
         } catch (JournalFailedException | DamagedJournalException | JournalRefusedException told) {
             throw told;
         } catch (RuntimeException failed) {
-            throw new JournalFailedException("the journal cannot be " + done + ": " + SqlStates.reason(failed), failed);
+            var message = "the journal cannot be " + done + ": " + SqlStates.reason(failed);
+            if (SqlStates.isFromDatabase(failed)) {
+                message += (message.endsWith(".") ? "" : ".") + " Check that the database at synod.journal.url="
+                        + settings.shownUrl() + " runs, accepts writes and has free space. Then start the node again";
+            }
+            throw new JournalFailedException(message, failed);
         }
     }
 }

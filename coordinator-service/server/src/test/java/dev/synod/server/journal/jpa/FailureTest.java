@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,39 @@ class FailureTest {
             assertThatThrownBy(journal::sync).isInstanceOf(JournalFailedException.class);
         }
         assertThat(rows.remembered()).isEqualTo(promises(1, 2));
+    }
+
+    /** The pool logs the exceptions of broken connections. */
+    @Test
+    void theExceptionOfAFailedInsertHasNoRecords() {
+        try (var journal = rows.opened()) {
+            raise("53200", "synod_journal_batch", "before insert");
+            journal.append(new Learned(new Slot(1), List.of(new Decree.Payload(new byte[] {0x12, 0x34, 0x56, 0x78}))));
+            assertThatThrownBy(journal::sync)
+                    .extracting(Throwables::getStackTrace)
+                    .asString()
+                    .contains("on purpose")
+                    .doesNotContain("12345678");
+        }
+    }
+
+    @Test
+    void aDatabaseThatIsReadOnlyOrGoneIsNamedWithTheRemedyAndWithoutItsPassword() {
+        var url = rows.postgres().url();
+        var remedy = ". Check that the database at synod.journal.url=" + url
+                + " runs, accepts writes and has free space. Then start the node again";
+        try (var journal = rows.opened()) {
+            raise("57P01", "synod_journal_batch", "before insert");
+            journal.append(promise(1));
+            assertThatThrownBy(journal::sync).hasMessageEndingWith(remedy);
+        }
+        var readOnly = new DatabaseSettings(
+                url + "?password=postgres&options=-c%20default_transaction_read_only=on",
+                Optional.of("postgres"),
+                Optional.empty());
+        assertThatThrownBy(() -> JpaJournal.open(readOnly, rows.identity()))
+                .hasMessageEndingWith("read-only transaction" + remedy)
+                .hasMessageNotContaining("password");
     }
 
     @Test
