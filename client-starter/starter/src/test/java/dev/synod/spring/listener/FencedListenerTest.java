@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,6 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Does a fenced listener whose cursor is in PostgreSQL leave its guard row unlocked while it works? */
@@ -130,7 +130,10 @@ class FencedListenerTest {
     }
 
     private Listener listener(Orders bean, String method) {
-        var declared = ClassUtils.getMethod(Orders.class, method, (Class<?>[]) null);
+        var declared = Stream.of(Orders.class.getMethods())
+                .filter(each -> each.getName().equals(method))
+                .findFirst()
+                .orElseThrow();
         var called = ListenerMethod.of(bean, declared, Orders.class, JsonMapper.shared());
         return new Listener("orders", name, From.EARLIEST, WhenTrimmed.STOP, called);
     }
