@@ -23,9 +23,7 @@ public final class SessionRuns implements Runs {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
-
-    /** A claim that finds its session ended goes on in the next one. Otherwise nobody might run the firing. */
-    private static final int MOST_SESSIONS = 2;
+    private static final String SESSION_LOST = "this process lost its session while it claimed a run of ";
 
     private final SynodClient client;
     private final SessionKeeper keeper;
@@ -51,22 +49,7 @@ public final class SessionRuns implements Runs {
 
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
-        for (int sessions = 1; ; sessions++) {
-            try {
-                return claimIn(session(claim), claim);
-            } catch (SynodException.Refused refused) {
-                if (!SessionKeeper.hasEnded(refused)) {
-                    throw refused;
-                }
-                if (sessions == MOST_SESSIONS) {
-                    throw new SynodException.Unavailable(
-                            "this process lost its session while it claimed a run of " + claim.job(), refused);
-                }
-            }
-        }
-    }
-
-    private Optional<ClaimedRun> claimIn(ActiveSession active, ClaimOptions claim) {
+        var active = session(claim);
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
@@ -108,8 +91,11 @@ public final class SessionRuns implements Runs {
             unanswered.remove(named);
             var mine = new Mine(active, named, run);
             // Synod also answers with a run that this session has already finished.
-            if (run.state() != Run.State.claimed || !active.admit(mine)) {
+            if (run.state() != Run.State.claimed) {
                 return Optional.empty();
+            }
+            if (!active.admit(mine)) {
+                throw new SynodException.Unavailable(SESSION_LOST + claim.job());
             }
             mine.onLost(() -> claimed.remove(named));
             return Optional.of(mine);
@@ -122,6 +108,8 @@ public final class SessionRuns implements Runs {
             }
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
+                // No claim in the next session: the caller's lead or lock has ended with this one.
+                throw new SynodException.Unavailable(SESSION_LOST + claim.job(), refused);
             }
             throw refused;
         }

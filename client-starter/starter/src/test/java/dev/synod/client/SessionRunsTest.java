@@ -81,28 +81,27 @@ class SessionRunsTest {
 
     @ParameterizedTest
     @EnumSource(value = ProblemType.class, names = {"NO_SUCH_SESSION", "SESSION_EXPIRED"})
-    void aClaimThatFindsItsSessionEndedIsRepeatedInTheNextOne(ProblemType type) {
-        refuse(type);
+    void aClaimDoesNotGoOnInTheNextSessionSinceItsCallerMayHaveLostALead(ProblemType type) {
+        client.runs.add(() -> {
+            throw ScriptedClient.refused(type);
+        });
         client.runs.add(() -> run(Run.State.claimed));
-
-        assertThat(claim().orElseThrow().isValid()).isTrue();
-        assertThat(keeper.session()).contains("s2");
-    }
-
-    @Test
-    void aClaimThatLosesTheNextSessionTooFindsSynodUnavailable() {
-        refuse(ProblemType.NO_SUCH_SESSION);
-        refuse(ProblemType.NO_SUCH_SESSION);
 
         assertThatThrownBy(this::claim)
                 .isInstanceOf(SynodException.Unavailable.class)
                 .hasMessageContaining("lost its session");
+        assertThat(client.runs).hasSize(1);
     }
 
-    private void refuse(ProblemType type) {
+    /** An empty result would say that another process does the work. */
+    @Test
+    void aRunThatIsGrantedWhileTheSessionEndsIsNotDroppedSilently() {
         client.runs.add(() -> {
-            throw ScriptedClient.refused(type);
+            keeper.ended(keeper.require());
+            return run(Run.State.claimed);
         });
+
+        assertThatThrownBy(this::claim).isInstanceOf(SynodException.Unavailable.class);
     }
 
     @Test
