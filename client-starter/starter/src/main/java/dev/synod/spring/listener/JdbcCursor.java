@@ -77,9 +77,15 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public OptionalLong take(Reader reader) {
-        return Objects.requireNonNull(alone.execute(status -> raise(reader))).stream()
-                .mapToLong(row -> row.token() == reader.fencingToken() ? row.passed() : followRestore(reader, row))
-                .findFirst();
+        long token = reader.fencingToken();
+        var warning = RowWaitWarning.schedule("synod_cursor", reader.name());
+        try {
+            return Objects.requireNonNull(alone.execute(status -> raise(reader))).stream()
+                    .mapToLong(row -> row.token() == token ? row.passed() : followRestore(reader, row))
+                    .findFirst();
+        } finally {
+            warning.cancel();
+        }
     }
 
     /** The last reader may have passed events that the backup lacks. Their sequences now belong to other events. */
@@ -108,7 +114,6 @@ final class JdbcCursor implements CausalCursor {
      */
     private Optional<Row> raise(Reader reader) {
         long token = reader.fencingToken();
-        var warning = RowWaitWarning.schedule("synod_cursor", reader.name());
         try {
             jdbc.update(
                     "update synod_cursor set token = ?"
@@ -125,8 +130,6 @@ final class JdbcCursor implements CausalCursor {
                             + " synod.client.cursor.initialize=always, or create it with"
                             + " dev/synod/spring/listener/schema-*.sql",
                     missing);
-        } finally {
-            warning.cancel();
         }
     }
 

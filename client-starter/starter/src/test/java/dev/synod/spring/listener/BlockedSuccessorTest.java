@@ -3,6 +3,7 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.synod.api.Generations;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.spring.fence.TableInitializer;
@@ -32,22 +33,30 @@ class BlockedSuccessorTest {
         var guard = new FenceGuard(database);
         var cursor = JdbcCursorContract.cursor(database, database);
         cursor.begin(new Reader("orders", "blocked", 7), 0);
+        cursor.begin(new Reader("orders", "restored", 7), 0);
+        cursor.take(new Reader("orders", "quick", 7));
 
         try (var paused = database.getConnection(); var statement = paused.createStatement()) {
             paused.setAutoCommit(false);
             guard.check(paused, "blocked", 7);
             statement.executeUpdate("update synod_cursor set passed = 1 where name = 'blocked'");
+            statement.executeUpdate("update synod_cursor set passed = 0 where name = 'restored'");
 
             var raised = CompletableFuture.runAsync(() -> guard.raise("blocked", 9), THREADS);
             var taken = CompletableFuture.supplyAsync(() -> cursor.take(new Reader("orders", "blocked", 9)), THREADS);
+            var afterRestore = new Reader("orders", "restored", Generations.LENGTH + 9);
+            var followed = CompletableFuture.supplyAsync(() -> cursor.take(afterRestore), THREADS);
 
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(log.getAll())
                     .containsOnlyOnce("the row of blocked in synod_fence")
                     .containsOnlyOnce("the row of blocked in synod_cursor")
+                    .containsOnlyOnce("the row of restored in synod_cursor")
+                    .doesNotContain("the row of quick")
                     .contains("idle_in_transaction_session_timeout"));
             paused.commit();
             assertThat(raised).succeedsWithin(PATIENCE);
             assertThat(taken).succeedsWithin(PATIENCE).isEqualTo(OptionalLong.of(1));
+            assertThat(followed).succeedsWithin(PATIENCE).isEqualTo(OptionalLong.of(0));
         }
     }
 }
