@@ -130,7 +130,7 @@ class ElectionController {
     @RequiresRight(Operation.READ_ELECTIONS)
     @ApiOperation(
             description = "Streams an election as server-sent events: its state now, and after each change of leader. "
-                    + "With Last-Event-ID: only later changes.",
+                    + "With Last-Event-ID: only later changes. After a restore, it begins with the current state.",
             body = Election.class)
     Reply stream(@PathVariable String election, HttpServletRequest request) {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID);
