@@ -2,6 +2,7 @@ package dev.synod.server.archive;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.server.database.DriverProperties;
 import dev.synod.server.database.RowStore;
 import dev.synod.server.database.Schema;
 import dev.synod.server.database.SqlStates;
@@ -128,14 +129,9 @@ final class ArchiveDatabase implements AutoCloseable {
                 // A local file needs no timeouts and no locks.
             }
             case SHARED -> {
-                var seconds = Long.toString(PATIENCE.toSeconds());
+                config.setDataSourceProperties(DriverProperties.of(PATIENCE, ANSWER));
                 config.addDataSourceProperty("ApplicationName", "synod archive " + settings.cluster());
-                config.addDataSourceProperty("connectTimeout", seconds);
-                config.addDataSourceProperty("loginTimeout", seconds);
-                config.addDataSourceProperty("socketTimeout", Long.toString(ANSWER.toSeconds()));
-                config.addDataSourceProperty("tcpKeepAlive", "true");
                 config.addDataSourceProperty("reWriteBatchedInserts", "true");
-                config.addDataSourceProperty("logServerErrorDetail", "false"); // keeps events out of the log
                 config.setConnectionInitSql(AT_FIRST);
                 config.setIsolateInternalQueries(true); // otherwise a rollback by the pool would undo the settings
             }

@@ -2,6 +2,7 @@ package dev.synod.server.journal.jpa;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.server.database.DriverProperties;
 import java.time.Duration;
 import java.util.Properties;
 
@@ -24,15 +25,10 @@ final class JournalConnections {
     private JournalConnections() {}
 
     static Properties properties(DatabaseSettings settings) {
-        var properties = new Properties();
+        var properties = DriverProperties.of(PATIENCE, ANSWER);
         settings.username().ifPresent(name -> properties.setProperty("user", name));
         settings.password().ifPresent(password -> properties.setProperty("password", password));
         properties.setProperty("ApplicationName", "synod");
-        properties.setProperty("connectTimeout", Long.toString(PATIENCE.toSeconds()));
-        properties.setProperty("loginTimeout", Long.toString(PATIENCE.toSeconds()));
-        properties.setProperty("socketTimeout", Long.toString(ANSWER.toSeconds()));
-        properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("logServerErrorDetail", "false"); // keeps records out of the log
         return properties;
     }
 
