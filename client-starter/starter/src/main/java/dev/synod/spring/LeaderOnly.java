@@ -21,6 +21,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them. The
  * hand-over is a release, so actions of {@code Leadership.onLost} do not run.
  *
+ * <p>If the method also needs a run, a lock or a permit, the lead is checked again when the call has them. If it is
+ * lost by then, {@code otherwise} applies. A run is then recorded as skipped, and nobody repeats it.
+ *
  * <p>As with {@link DistributedLock}, a call fails if it returns a response whose body is computed later.
  *
  * <p>It does not protect what the method writes. Leadership is checked when the method is called; a process that pauses

@@ -42,7 +42,14 @@ record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, 
                     "Set whenLost = CANCEL.");
         }
         return new LeaseInvocation(
-                method, source, end, otherwise, fallbackOf(method, target), whenLost, parameterOf(method, lease));
+                method,
+                source,
+                end,
+                otherwise,
+                fallbackOf(method, target),
+                whenLost,
+                parameterOf(method, lease),
+                OuterLeases.isOuter(lease, method));
     }
 
     private static String skippable(CallEnd end, Method method) {

@@ -26,6 +26,8 @@ import org.springframework.aop.support.AopUtils;
  *
  * <p>The lease is {@link CurrentLease#current} while the method itself runs. If the method returns a stage or a
  * publisher, the lease is kept until that has completed.
+ *
+ * @param isOuter whether another annotation of the method asks for a lease after this one
  */
 record LeaseInvocation(
         Method method,
@@ -34,21 +36,32 @@ record LeaseInvocation(
         Otherwise otherwise,
         Optional<Method> fallback,
         WhenLost whenLost,
-        OptionalInt leaseParameter)
+        OptionalInt leaseParameter,
+        boolean isOuter)
         implements MethodGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseInvocation.class);
 
     @Override
     public @Nullable Object call(MethodInvocation invocation) throws Throwable {
+        var before = OuterLeases.take();
         if (end.returned() == ReturnKind.PUBLISHER) {
-            return ReactorCalls.call(this, invocation);
+            return ReactorCalls.call(this, invocation, before);
         }
         var lease = source.enter(invocation.getArguments());
-        return lease.isPresent() ? run(invocation, lease.get()) : refused(invocation);
+        if (lease.isPresent()) {
+            try {
+                return run(invocation, lease.get(), before);
+            } catch (OuterLeases.Lost lost) {
+                if (!lost.isOf(lease.get())) {
+                    throw lost;
+                }
+            }
+        }
+        return refused(invocation);
     }
 
-    private @Nullable Object run(MethodInvocation invocation, Lease lease) throws Throwable {
+    private @Nullable Object run(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
         var outer = CurrentLease.enter(source, lease);
         var interruption = whenLost == WhenLost.INTERRUPT ? new CallInterrupter() : null;
         var unwatch = interruption == null ? null : source.onLost(lease, interruption);
@@ -56,7 +69,7 @@ record LeaseInvocation(
         var handedOn = false;
         var inner = inner(invocation);
         try {
-            var value = proceed(invocation, lease);
+            var value = proceed(invocation, lease, before);
             if (value != null && end.continuesAfter(value)) {
                 handedOn = true;
                 return keptUntilOver(whenLost == WhenLost.CANCEL ? end.completable(value) : value, lease, inner);
@@ -93,12 +106,25 @@ record LeaseInvocation(
         }
     }
 
-    /** Calls the method itself, with the lease in its parameter. */
-    @Nullable Object proceed(MethodInvocation invocation, Lease lease) throws Throwable {
+    /**
+     * Calls the next annotation or the method itself, with the lease in its parameter.
+     *
+     * @throws OuterLeases.Lost if the call has lost a lease before the method could begin
+     */
+    @Nullable Object proceed(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
+        before.requireValid();
         if (leaseParameter.isPresent()) {
             invocation.getArguments()[leaseParameter.getAsInt()] = lease;
         }
-        return invocation.proceed();
+        if (!isOuter) {
+            return invocation.proceed();
+        }
+        before.passOn(lease);
+        try {
+            return invocation.proceed();
+        } finally {
+            OuterLeases.take();
+        }
     }
 
     /**

@@ -29,7 +29,7 @@ final class ReactorCalls {
 
     private ReactorCalls() {}
 
-    static Object call(LeaseInvocation guard, MethodInvocation invocation) {
+    static Object call(LeaseInvocation guard, MethodInvocation invocation, OuterLeases before) {
         var first = (ProxyMethodInvocation) invocation;
         var watched = SkippedCall.watched(invocation); // the invocation's attributes belong to all subscriptions
         return guard.end().publisher().of(Flux.deferContextual(context -> {
@@ -46,7 +46,7 @@ final class ReactorCalls {
             return Flux.usingWhen(
                     ReactiveTransactionEnd.locks(outer).map(own ->
                             new Subscription(guard, call, watched, transaction, own.orElse(locks), commits)),
-                    Subscription::run,
+                    subscription -> subscription.run(before),
                     over -> over.end(over.inner.result()),
                     (over, failure) -> over.end(WorkResult.failed(failure)),
                     Subscription::cancel);
@@ -92,11 +92,11 @@ final class ReactorCalls {
             this.commits = commits;
         }
 
-        Flux<Object> run() {
+        Flux<Object> run(OuterLeases before) {
             var entered = Mono.fromCallable(this::enter);
             var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
             return onItsThread(entered, ReactorThreads.WAITING)
-                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get()) : refused())
+                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused())
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
                     .transform(Operators.<Object, Object>lift((work, next) -> new Outside(next, locks, ofSubscriber)))
@@ -136,13 +136,13 @@ final class ReactorCalls {
             return LockUse.with(locks, () -> guard.source().enter(invocation.getArguments()));
         }
 
-        private Flux<Object> work(Lease granted) {
+        private Flux<Object> work(Lease granted, OuterLeases before) {
             Publisher<Object> work = subscriber -> transaction.during(() -> {
                 var outer = CurrentLease.enter(guard.source(), granted);
                 try {
                     inner = guard.inner(invocation);
                     LockUse.with(locks, () -> {
-                        result(() -> untilLost(flux(guard.proceed(invocation, granted)), granted))
+                        result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted))
                                 .subscribe(subscriber);
                         return locks;
                     });
@@ -150,7 +150,9 @@ final class ReactorCalls {
                     CurrentLease.leave(outer);
                 }
             });
-            return Flux.from(work).doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value));
+            return Flux.from(work)
+                    .doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value))
+                    .onErrorResume(OuterLeases.Lost.class, lost -> lost.isOf(granted) ? refused() : Flux.error(lost));
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {

@@ -29,6 +29,8 @@ record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
     }
 
     static WorkResult failed(Throwable failure) {
-        return new WorkResult(Optional.of(failure), Optional.empty());
+        return failure instanceof OuterLeases.Lost
+                ? skipped(String.valueOf(failure.getMessage()))
+                : new WorkResult(Optional.of(failure), Optional.empty());
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.aop.OuterLeases;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -35,12 +36,18 @@ final class ListenerMethod {
     private final Method method;
     private final List<Argument> arguments;
     private final List<FencingAdvice> fencing;
+    private final Class<?> target;
+    private final Method declared;
+    private final boolean hasInnerLease;
 
     private ListenerMethod(Object bean, Method method, List<Argument> arguments, List<FencingAdvice> fencing) {
         this.bean = bean;
         this.method = method;
         this.arguments = arguments;
         this.fencing = fencing;
+        target = AopUtils.getTargetClass(bean);
+        declared = AopUtils.getMostSpecificMethod(method, target);
+        hasInnerLease = OuterLeases.isOuter(Leadership.class, declared);
     }
 
     private interface Argument {
@@ -128,9 +135,7 @@ final class ListenerMethod {
     /** Stores the token of the lead in the guard row that the call with this event will check, if there is one. */
     void raiseFence(Event event, Leadership lead) {
         if (!fencing.isEmpty()) {
-            var target = AopUtils.getTargetClass(bean);
             var given = arguments(event, lead);
-            var declared = AopUtils.getMostSpecificMethod(method, target);
             fencing.forEach(advice -> advice.raise(declared, target, given, lead));
         }
     }
@@ -142,12 +147,17 @@ final class ListenerMethod {
      */
     void call(Event event, Leadership lead) {
         var given = arguments(event, lead);
+        if (hasInnerLease) {
+            OuterLeases.NONE.passOn(lead);
+        }
         try {
             CurrentLease.<@Nullable Object, Exception>with(lead, () -> method.invoke(bean, given));
         } catch (InvocationTargetException thrown) {
             throw new DeliveryException(this + " failed with " + event.id(), thrown.getTargetException());
         } catch (Exception uncalled) {
             throw new DeliveryException(this + " could not be called with " + event.id(), uncalled);
+        } finally {
+            OuterLeases.take();
         }
     }
 
