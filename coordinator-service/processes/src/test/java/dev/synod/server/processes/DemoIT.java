@@ -23,6 +23,7 @@ class DemoIT {
 
             assertThat(demo.said())
                     .contains("kill -9", "billing-0 still holds the lock", "Its token is larger", "412 {", "two leads")
+                    .containsPattern("DELETE .*/v1/locks/ledger/holds/b1") // so that the README's request gets the lock
                     .contains("the demo continues without it") // the launcher alone knows the sample's jar
                     .contains("All steps succeeded. Time from a kill to the next answered write: median ");
             var nodes = demo.children();

@@ -44,6 +44,8 @@ final class ClusterWalk {
         var gaps = killPresidents(session, token);
         var next = takeAgain(token);
         checkTokens(cluster.node(2), token, next);
+        // The README's first request asks for this lock.
+        expect(204, say.delete(cluster.node(3), LOCK + "/holds/b1"));
         handOver(session);
         return gaps;
     }
