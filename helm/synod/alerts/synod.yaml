@@ -41,8 +41,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no room on its disk, so it cannot vote or cannot catch up."
           description: >-
-            Free space on the volume, or enlarge it. The node then goes on by itself, and nothing is lost. Do not delete
-            anything in its data directory.
+            Free space on the volume, or enlarge it; if the journal is in PostgreSQL, on that of the database. The node
+            then goes on by itself, and nothing is lost. Do not delete anything in its data directory.
       - alert: SynodDiskSlow
         expr: synod_disk_slow == 1
         for: 1m
