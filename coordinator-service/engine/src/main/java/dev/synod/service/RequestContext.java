@@ -29,6 +29,11 @@ public record RequestContext(
         return new RequestContext(known, consistency, waiter, readable, requester);
     }
 
+    /** Whether the caller accepts a state that lacks the newest changes. */
+    public boolean readsLocally() {
+        return consistency(new RequestValidation()) == Consistency.LOCAL;
+    }
+
     /** Decides which topics a caller may read. */
     public interface TopicAccess {
 

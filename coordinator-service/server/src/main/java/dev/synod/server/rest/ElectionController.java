@@ -191,9 +191,8 @@ class ElectionController {
 
         /** A later id proves nothing if it is from before a restore, or from an earlier installation. */
         boolean hasSeen(long change, long ledger) {
-            boolean mayLag = request.consistency().equals(Optional.of("local"));
             return last.filter(id -> id == change || (id > change && !Generations.isLater(ledger, id)))
-                    .filter(id -> id <= ledger || mayLag)
+                    .filter(id -> id <= ledger || request.readsLocally())
                     .isPresent();
         }
 
