@@ -157,6 +157,11 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
 
     /** Returns the session, and waits for it at most {@code patience}. Opens it if {@link #start} has not yet. */
     ActiveSession require(Duration patience) {
+        return living().orElseGet(() -> awaitNext(patience));
+    }
+
+    private ActiveSession awaitNext(Duration patience) {
+        look(); // after a pause, the timer that replaces the session may not have fired yet
         CompletableFuture<ActiveSession> waiting;
         synchronized (lock) {
             if (state == State.CLOSED) {

@@ -52,6 +52,14 @@ class SessionKeeperTest {
         assertThat(client.asked).containsOnlyOnce("open s2").doesNotContain("open s3");
     }
 
+    /** As a job does that became due during a pause. */
+    @Test
+    void aCallThatWakesBeforeTheTimersGetsTheNextSession() {
+        timers.jump(Duration.ofSeconds(30));
+
+        assertThat(keeper.require().session()).isEqualTo("s2");
+    }
+
     @Test
     void aSessionThatIsConfirmedStaysSafe() {
         timers.advance(Duration.ofMinutes(10));
