@@ -30,6 +30,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import reactor.core.publisher.Mono;
@@ -70,7 +72,7 @@ class LostWhileWaitingTest {
         synod.otherLeads("keeper");
     }
 
-    private void pauseTooLong() {
+    static void pauseTooLong(SynodControl synod) {
         synod.pause();
         synod.advance(Duration.ofSeconds(30));
         synod.resume();
@@ -89,6 +91,16 @@ class LostWhileWaitingTest {
     }
 
     @Test
+    void aDeposedLeaderDoesNotReachTheFallbackOfTheLock() {
+        var result = waiting(books::hurry, () -> {
+            depose();
+            synod.advance(MINUTE);
+        });
+
+        assertThat(result).succeedsWithin(MINUTE).isNull();
+    }
+
+    @Test
     void aPublisherOfADeposedLeaderFails() {
         var result = waiting(() -> books.publish().toFuture(), this::depose).join();
 
@@ -99,7 +111,7 @@ class LostWhileWaitingTest {
 
     @Test
     void aLostRunDoesNotBeginWithALockOfTheNextSession(@Autowired Jobs jobs) {
-        var result = waiting(() -> catchThrowable(() -> jobs.runNow("close")), this::pauseTooLong);
+        var result = waiting(() -> catchThrowable(() -> jobs.runNow("close")), () -> pauseTooLong(synod));
 
         assertThat(result).succeedsWithin(MINUTE).isInstanceOf(LeaseLostException.class);
         assertThat(books.begun()).as("only the attempt that took the run over").containsExactly("close");
@@ -122,7 +134,7 @@ class LostWhileWaitingTest {
         assertThat(permit).isPresent();
         assertThat(result).isNotDone();
 
-        pauseTooLong(); // the session of the permit ends too
+        pauseTooLong(synod); // the session of the permit ends too
 
         assertThat(result).failsWithin(MINUTE).withThrowableThat().withCauseInstanceOf(LockUnavailableException.class);
         assertThat(books.begun()).isEmpty();
@@ -181,6 +193,16 @@ class LostWhileWaitingTest {
             return "fallback";
         }
 
+        @LeaderOnly("keeper")
+        @DistributedLock(name = "books", waitAtMost = "30s", otherwise = Otherwise.FALL_BACK, fallback = "postpone")
+        public String hurry() {
+            return begin("hurry");
+        }
+
+        public String postpone() {
+            return begin("postpone");
+        }
+
         @LeaderOnly(value = "keeper", otherwise = Otherwise.FAIL)
         @DistributedLock(name = "books", waitAtMost = "5m")
         public Mono<String> publish() {
@@ -209,6 +231,7 @@ class LostWhileWaitingTest {
         }
 
         @CausalListener(topic = "orders", name = "orders")
+        @Retryable(delay = 0) // each attempt must notice the loss
         @DistributedLock(name = "books", waitAtMost = "5m")
         public void book(String order) {
             begin(order);
@@ -224,6 +247,7 @@ class LostWhileWaitingTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableScheduling
+    @EnableResilientMethods
     @Import(Books.class)
     static class Application {}
 }

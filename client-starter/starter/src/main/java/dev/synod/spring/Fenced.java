@@ -11,13 +11,13 @@ import java.lang.annotation.Target;
  * stored in a guard row of the same database, and is checked again just before the commit. The method needs a
  * transaction, and {@link LeaderOnly}, {@link DistributedLock} or {@link OncePerCluster} on itself or on its caller.
  *
- * <p>Of several annotations, only the innermost one gives the token: a lock before a run, and a run before a lead. So a
- * leader that is deposed during its work can still write under a lock that it has, or that it acquires later.
+ * <p>Of several annotations, the innermost one gives the token. The method fails with {@code LeaseLostException} if the
+ * lead, run or exclusive lock of another one is lost when it begins; they are not checked again at the commit.
  *
  * <p>Without these annotations, the token is that of the lock which the thread acquired last through Spring
  * Integration, ShedLock or {@code java.util.concurrent.locks.Lock}. With ShedLock's annotations, set
  * {@code @EnableSchedulerLock(order = SynodAdvisors.ORDER)}: by default, ShedLock acquires the lock too late, inside
- * the transaction.
+ * the transaction. If an annotation gives the token, such a lock is not checked.
  *
  * <p>If the method joins the transaction of a caller, a new token is stored in that transaction. It then must not be
  * read-only, and the next holder waits until it ends, even if this process is paused. A listener whose cursor is in the

@@ -21,7 +21,7 @@ public interface Jobs {
     /**
      * Runs a task if no process has ever done so under this name, for example at the first start of a new release.
      * Other processes do not wait for it. If the task throws, or if its process dies, the next call after the end of
-     * that process runs it again.
+     * that process runs it again. That also holds if the caller's transaction does not commit.
      *
      * @param name a name in the namespace of the jobs
      * @return whether the task ran in this call. False does not mean that the task is done: it may still be running, or

@@ -22,7 +22,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * hand-over is a release, so actions of {@code Leadership.onLost} do not run.
  *
  * <p>If the method also needs a run, a lock or a permit, the lead is checked again when the call has them. If it is
- * lost by then, {@code otherwise} applies. A run is then recorded as skipped, and nobody repeats it.
+ * lost by then, the method does not begin, and {@code otherwise} applies. The run is recorded as skipped, and nobody
+ * repeats it. But the call fails if {@code whenLost} has ended its wait, or if the run is lost too.
  *
  * <p>As with {@link DistributedLock}, a call fails if it returns a response whose body is computed later.
  *

@@ -1,7 +1,9 @@
 package dev.synod.spring.aop;
 
 import dev.synod.client.Lease;
+import dev.synod.client.LeaseLostException;
 import dev.synod.client.Runs.ClaimedRun;
+import dev.synod.spring.transaction.LockUse;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -17,15 +19,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentLease {
 
-    private static final ThreadLocal<@Nullable Lease> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Scope> CURRENT = new ThreadLocal<>();
 
     private static final ThreadLocal<Deque<Lease>> LOCKED = ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
 
     private CurrentLease() {}
 
+    /** A lease of the thread, and those of the calls around it. */
+    record Scope(Lease lease, @Nullable Scope outer) {}
+
     /** The current lease; empty if there is none. */
     public static Optional<Lease> current() {
-        return Optional.ofNullable(CURRENT.get()).or(() -> Optional.ofNullable(LOCKED.get().peekLast()));
+        return Optional.ofNullable(CURRENT.get())
+                .map(Scope::lease)
+                .or(() -> Optional.ofNullable(LOCKED.get().peekLast()));
+    }
+
+    /**
+     * Checks the leases of the annotations and of {@link #with} around the current one. Work that has lost one of them
+     * must not use the current token: that may be newer than the token of the process that has taken the work over.
+     *
+     * @throws LeaseLostException if one of them is lost. A lock that was released on purpose is not lost
+     */
+    public static void requireEnclosingValid() {
+        var current = CURRENT.get();
+        for (var scope = current == null ? null : current.outer(); scope != null; scope = scope.outer()) {
+            var lease = scope.lease();
+            if (!lease.isValid() && !(lease instanceof LockUse lock && lock.isClosed())) {
+                throw new LeaseLostException(lease.name(), lease.fencingToken());
+            }
+        }
     }
 
     /**
@@ -83,18 +106,18 @@ public final class CurrentLease {
         return () -> locked.remove(lock);
     }
 
-    /** Sets the current lease of a call. Pass the result, the lease before it, to {@link #leave}. */
-    static @Nullable Lease enter(LeaseSource source, Lease lease) {
+    /** Sets the current lease of a call. Pass the result, the leases before it, to {@link #leave}. */
+    static @Nullable Scope enter(LeaseSource source, Lease lease) {
         return source.isExclusive() ? enter(lease) : CURRENT.get();
     }
 
-    private static @Nullable Lease enter(Lease lease) {
+    private static @Nullable Scope enter(Lease lease) {
         var outer = CURRENT.get();
-        CURRENT.set(lease);
+        CURRENT.set(new Scope(lease, outer));
         return outer;
     }
 
-    static void leave(@Nullable Lease outer) {
+    static void leave(@Nullable Scope outer) {
         if (outer == null) {
             CURRENT.remove();
         } else {

@@ -2,6 +2,7 @@ package dev.synod.spring.aop;
 
 import dev.synod.client.Runs.ClaimOptions;
 import dev.synod.spring.Jobs;
+import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Instant;
 
 /** Runs the application's jobs when it asks for it. */
@@ -39,11 +40,15 @@ public final class JobRunner implements Jobs {
                     task.run(); // if it throws, the run stays open until the session ends, and can be claimed again
                     return claimed;
                 });
-                claimed.succeeded();
+                TransactionEnd.afterCompletion(status -> {
+                    if (status == TransactionEnd.Status.COMMITTED) {
+                        claimed.succeeded();
+                    }
+                });
             });
             return run.isPresent();
         } finally {
-            context.running().end();
+            TransactionEnd.afterCompletion(status -> context.running().end());
         }
     }
 }

@@ -45,6 +45,14 @@ record LeaseInvocation(
     @Override
     public @Nullable Object call(MethodInvocation invocation) throws Throwable {
         var before = OuterLeases.take();
+        try {
+            return call(invocation, before);
+        } finally {
+            before.putBack();
+        }
+    }
+
+    private @Nullable Object call(MethodInvocation invocation, OuterLeases before) throws Throwable {
         if (end.returned() == ReturnKind.PUBLISHER) {
             return ReactorCalls.call(this, invocation, before);
         }
@@ -58,6 +66,7 @@ record LeaseInvocation(
                 }
             }
         }
+        before.requireValid();
         return refused(invocation);
     }
 

@@ -61,11 +61,18 @@ public final class OuterLeases {
         return passed;
     }
 
+    /** Undoes {@link #take}: another advice may repeat the call. */
+    void putBack() {
+        if (!leases.isEmpty()) {
+            PASSED.set(this);
+        }
+    }
+
     /** Throws {@link Lost} for the outermost lease that is no longer valid. */
     void requireValid() {
-        for (int index = 0; index < leases.size(); index++) { // a call of a leader's method allocates nothing
-            if (!leases.get(index).isValid()) {
-                throw new Lost(leases.get(index));
+        for (var lease : leases) {
+            if (!lease.isValid()) {
+                throw new Lost(lease);
             }
         }
     }

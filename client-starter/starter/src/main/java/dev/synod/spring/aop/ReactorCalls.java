@@ -96,7 +96,7 @@ final class ReactorCalls {
             var entered = Mono.fromCallable(this::enter);
             var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
             return onItsThread(entered, ReactorThreads.WAITING)
-                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused())
+                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
                     .transform(Operators.<Object, Object>lift((work, next) -> new Outside(next, locks, ofSubscriber)))
@@ -128,7 +128,7 @@ final class ReactorCalls {
                 }
             }
             // The subscriber has cancelled meanwhile.
-            guard.leave(granted, WorkResult.DONE, transaction.end());
+            guard.leave(granted, cancelled(), transaction.end());
             return Optional.empty();
         }
 
@@ -152,14 +152,16 @@ final class ReactorCalls {
             });
             return Flux.from(work)
                     .doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value))
-                    .onErrorResume(OuterLeases.Lost.class, lost -> lost.isOf(granted) ? refused() : Flux.error(lost));
+                    .onErrorResume(
+                            OuterLeases.Lost.class, lost -> lost.isOf(granted) ? refused(before) : Flux.error(lost));
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {
             return guard.whenLost() == WhenLost.CANCEL ? UntilLost.of(work, guard.source(), granted) : work;
         }
 
-        private Flux<Object> refused() {
+        private Flux<Object> refused(OuterLeases before) {
+            before.requireValid();
             if (guard.otherwise() == Otherwise.SKIP) {
                 watched.ifPresent(outer -> outer.because(guard.source().refusal(invocation.getArguments())));
                 return Flux.empty();
@@ -185,10 +187,11 @@ final class ReactorCalls {
 
         /** After a value, the subscriber has what it wanted, as {@code Mono.from}. Before, the work was broken off. */
         Mono<Void> cancel() {
-            return end(
-                    hasValue
-                            ? WorkResult.DONE
-                            : WorkResult.failed(new CancellationException("the subscriber has cancelled")));
+            return end(hasValue ? WorkResult.DONE : cancelled());
+        }
+
+        private static WorkResult cancelled() {
+            return WorkResult.failed(new CancellationException("the subscriber has cancelled"));
         }
 
         /** The subscriber continues after this, unless it has cancelled. */

@@ -10,12 +10,15 @@ import org.springframework.http.client.ClientHttpResponse;
 /**
  * Adds the current thread's fencing token to HTTP requests, for a {@link FenceFilter} to check. Use it in clients of
  * services that guard the same names: {@code RestClient.builder().requestInterceptor(new FenceHeader())}.
+ *
+ * <p>A request fails with {@code LeaseLostException} if the thread has lost a lease around the current one.
  */
 public final class FenceHeader implements ClientHttpRequestInterceptor {
 
     @Override
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
+        CurrentLease.requireEnclosingValid();
         CurrentLease.current().ifPresent(lease -> request.getHeaders()
                 .set(FenceFilter.HEADER, lease.name() + "=" + lease.fencingToken()));
         return execution.execute(request, body);

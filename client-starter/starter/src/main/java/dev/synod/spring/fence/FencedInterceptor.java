@@ -62,6 +62,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
             lease.requireValid();
+            CurrentLease.requireEnclosingValid();
             if (!TransactionSynchronizationManager.isActualTransactionActive()) {
                 explained(lease, () -> raise(method(call), type(call), call.getArguments(), lease));
             }

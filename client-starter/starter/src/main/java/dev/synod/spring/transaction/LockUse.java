@@ -71,6 +71,11 @@ public final class LockUse implements HeldLock {
         return hold;
     }
 
+    /** Whether its user has released it. */
+    public boolean isClosed() {
+        return isClosed.get();
+    }
+
     boolean isShareable() {
         return isShareable;
     }

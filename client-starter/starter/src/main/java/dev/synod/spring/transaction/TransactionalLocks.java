@@ -158,6 +158,8 @@ public final class TransactionalLocks implements Locks {
                 granted.add(hold);
                 parts.add(hold);
             }
+            // The wait for the last part may have outlasted the others.
+            parts.subList(0, Math.max(0, parts.size() - 1)).forEach(part -> part.held().requireValid());
             isTaken = true;
         } finally {
             if (!isTaken) {

@@ -1,0 +1,203 @@
+package dev.synod.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.synod.client.LeaseLostException;
+import dev.synod.client.Locks;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
+import dev.synod.spring.Jobs;
+import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.fence.FenceHeader;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.http.client.MockClientHttpRequest;
+import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingSupplier;
+
+/** Work has lost its lease, and then gets another one, whose token is the newest. */
+@SynodTest
+@SpringBootTest(
+        classes = EnclosingLeaseTest.Application.class,
+        properties = "spring.datasource.generate-unique-name=true")
+@Timeout(60)
+class EnclosingLeaseTest {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final SynodControl synod;
+    private final Store store;
+    private final Locks locks;
+
+    EnclosingLeaseTest(@Autowired SynodControl synod, @Autowired Store store, @Autowired Locks locks) {
+        this.synod = synod;
+        this.store = store;
+        this.locks = locks;
+        store.clear();
+    }
+
+    /** Lets the call wait for the lock "books" until its session is replaced. Returns its exception. */
+    private Throwable afterAPause(Runnable call) {
+        var holder = synod.otherTakesLock("books");
+        var result = CompletableFuture.supplyAsync(() -> catchThrowable(call::run), synod.executor());
+        synod.advance(SECOND);
+        LostWhileWaitingTest.pauseTooLong(synod);
+        holder.close();
+        synod.advance(SECOND);
+        return result.join();
+    }
+
+    @Test
+    void aJobThatCallsALockedServiceCommitsOnce(@Autowired Jobs jobs) {
+        assertThat(afterAPause(() -> jobs.runNow("close"))).isInstanceOf(LeaseLostException.class);
+        assertThat(store.rows()).containsExactly("attempt 2");
+    }
+
+    @Test
+    void aCallOfAnOldTermDoesNotWriteWithTheNewTerm(@Autowired Books books) {
+        var thrown = catchThrowable(() -> books.leading(() -> {
+            store.asLeader("in time");
+            synod.otherLeads("keeper").close();
+            synod.advance(SECOND);
+            store.asLeader("late");
+        }));
+
+        assertThat(store.rows()).containsExactly("in time");
+        assertThat(thrown).isInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
+    void aRequestDoesNotSendTheNewToken(@Autowired Books books) {
+        var request = new MockClientHttpRequest();
+        var thrown = catchThrowable(() -> books.leading(() -> {
+            synod.otherLeads("keeper");
+            books.locking(() -> new FenceHeader()
+                    .intercept(request, new byte[0], (sent, body) -> new MockClientHttpResponse()));
+        }));
+
+        assertThat(thrown).isInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
+    void aLockThatWasReleasedOnPurposeIsNoLoss() {
+        var first = locks.acquire("paper", Duration.ZERO);
+        CurrentLease.with(first, () -> {
+            first.close();
+            store.locked("next");
+            return first;
+        });
+
+        assertThat(store.rows()).containsExactly("next");
+    }
+
+    @Test
+    void aSetWithALostLockIsNotGranted(@Autowired Books books) {
+        var names = new TreeSet<>(List.of("paper", "books"));
+        var thrown = afterAPause(() -> books.locking(() -> {
+            locks.tryAcquireAll(names, Duration.ofMinutes(5)).orElseThrow().close();
+            return names;
+        }));
+
+        assertThat(thrown).isInstanceOf(LeaseLostException.class).hasMessageContaining("paper");
+        synod.otherTakesLock("books");
+    }
+
+    @Test
+    void aTaskIsDoneOnlyIfTheCallersTransactionCommits(@Autowired Jobs jobs, @Autowired TransactionTemplate around) {
+        for (var attempt : List.of("rolled back", "committed", "too many")) {
+            around.executeWithoutResult(status -> {
+                jobs.once("seed", () -> store.add(attempt));
+                if (attempt.equals("rolled back")) {
+                    status.setRollbackOnly();
+                }
+            });
+            synod.expireSession();
+        }
+
+        assertThat(store.rows()).containsExactly("committed");
+    }
+
+    static class Store {
+
+        private final JdbcTemplate jdbc;
+
+        Store(JdbcTemplate jdbc) {
+            this.jdbc = jdbc;
+            jdbc.execute("create table entry (text varchar(50))");
+        }
+
+        public void clear() {
+            jdbc.update("delete from entry");
+        }
+
+        public List<String> rows() {
+            return jdbc.query("select text from entry", (row, number) -> row.getString(1));
+        }
+
+        public void add(String text) {
+            jdbc.update("insert into entry values (?)", text);
+        }
+
+        @DistributedLock(name = "books", waitAtMost = "5m")
+        @Transactional
+        @Fenced
+        public void locked(String text) {
+            add(text);
+        }
+
+        @LeaderOnly("keeper")
+        @Transactional
+        @Fenced
+        public void asLeader(String text) {
+            add(text);
+        }
+    }
+
+    static class Books {
+
+        private final Store store;
+
+        Books(Store store) {
+            this.store = store;
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @OncePerCluster("close")
+        public void closeYear() {
+            store.locked("attempt " + CurrentLease.run().attempt());
+        }
+
+        @LeaderOnly("keeper")
+        public void leading(Runnable work) {
+            work.run();
+        }
+
+        @DistributedLock(name = "paper")
+        public void locking(ThrowingSupplier<?> work) {
+            work.get();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableScheduling
+    @Import({Books.class, Store.class})
+    static class Application {}
+}
