@@ -30,6 +30,8 @@ public final class ArchiveWriter implements AutoCloseable {
     /** Each update of the archived position is a decree, so updates are this far apart. */
     private static final Duration BETWEEN_TELLING = Duration.ofSeconds(1);
 
+    private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(5);
+
     private final CircuitBreakerArchive archive;
     private final ArchiveSource source;
     private final Thread thread = Thread.ofPlatform().name("synod-archive").daemon().unstarted(this::run);
@@ -42,6 +44,7 @@ public final class ArchiveWriter implements AutoCloseable {
     private final Map<TopicName, Long> last = new HashMap<>();
     private Position settled = Position.ZERO;
     private long lookedAt = System.nanoTime() - BETWEEN_TELLING.toNanos();
+    private long comparedAt;
 
     private volatile boolean running = true;
     private volatile ArchiveStatus.Duty duty = ArchiveStatus.Duty.ANOTHERS;
@@ -97,12 +100,14 @@ public final class ArchiveWriter implements AutoCloseable {
             duty = ArchiveStatus.Duty.ANOTHERS; // only taking the duty needs the database
         }
         var dutyNow = fence.isPresent() ? ArchiveStatus.Duty.OURS : ArchiveStatus.Duty.ANOTHERS;
-        if (reached.isEmpty() || dutyNow != duty) {
+        // A failure that readers have found ends only if somebody uses the database again.
+        if (reached.isEmpty() || dutyNow != duty || archive.failure().isPresent() || hasLostRows(reached.get())) {
             var disks = source.disks();
             if (disks.isEmpty()) {
                 return false;
             }
             reached = Optional.of(archive.resume(disks.get(), dutyNow));
+            comparedAt = System.nanoTime();
             last.clear();
             through = reached.get();
         }
@@ -113,6 +118,18 @@ public final class ArchiveWriter implements AutoCloseable {
         boolean more = source.applied().isAfter(through) && follow(fence.get(), reached.get());
         tell();
         return more;
+    }
+
+    /** Notices a failover to a standby that lags, before the next events replace those that the state still has. */
+    private boolean hasLostRows(Position expected) {
+        boolean isDue = duty == ArchiveStatus.Duty.OURS
+                && archive.settings().kind() == ArchiveSettings.Kind.SHARED
+                && System.nanoTime() - comparedAt >= BETWEEN_COMPARISONS.toNanos();
+        if (!isDue) {
+            return false;
+        }
+        comparedAt = System.nanoTime();
+        return expected.isAfter(archive.use(Archive::reached));
     }
 
     private Optional<ArchiveFence> fence() {

@@ -52,12 +52,12 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
 
     private static String failing(String failure) {
         return "The archive's database fails (" + failure + "). Events wait in the replicated state. When it is full,"
-                + " publishing is refused.";
+                + " publishing is refused. The topics synod.* may lose their oldest events.";
     }
 
     private static String gap(ArchiveStatus status) {
         return "This archive lacks " + status.missed() + " events, which were deleted before this node could archive"
-                + " them. The archive of an earlier president may have them.";
+                + " them. The archive of an earlier president may have them, or the old primary after a failover.";
     }
 
     @Override

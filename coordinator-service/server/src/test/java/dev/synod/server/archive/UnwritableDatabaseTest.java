@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.journal.jpa.Postgres;
+import dev.synod.service.ArchiveUnavailableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** The archive in a real PostgreSQL that answers, but takes no events. */
+/** The archive in a real PostgreSQL that answers, but takes no events, or loses them. */
 class UnwritableDatabaseTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);
@@ -91,6 +92,26 @@ class UnwritableDatabaseTest {
         source.presiding = Optional.empty();
 
         Await.until("it works", SOON, () -> archive.failure().isEmpty());
+    }
+
+    /** As after a failover to a standby that lags. */
+    @Test
+    void lostRowsAreWrittenAgainWithoutANewEvent() {
+        database.execute("delete from synod_archive_event; update synod_archive_progress set position = 0");
+
+        Await.until("they are back", SOON, () -> database.ask("select 1 from synod_archive_event").size() == 5);
+    }
+
+    @Test
+    void aFailureThatReadersOfAFollowerFoundEndsWithoutAReader() {
+        source.presiding = Optional.empty();
+        Await.until("it follows", SOON, () -> writer.status().duty() == ArchiveStatus.Duty.ANOTHERS);
+        for (int reader = 0; reader < 4; reader++) {
+            assertThatThrownBy(() -> archive.ask(_ -> database.ask("select from nowhere")))
+                    .isInstanceOf(ArchiveUnavailableException.class);
+        }
+
+        Await.until("it works again", SOON, () -> levels().contains(Level.INFO) && archive.failure().isEmpty());
     }
 
     /** The pool logs the exceptions of broken connections. */
