@@ -37,8 +37,15 @@ final class JournalSettings {
             throw new InvalidServerSettingException(
                     URL + " is '" + withoutSecrets(url) + "', but the journal needs PostgreSQL. Set it " + EXAMPLE);
         }
+        var onFailover = switch (journal.onFailover()) {
+            case "stop" -> DatabaseSettings.OnFailover.STOP;
+            case "continue" -> DatabaseSettings.OnFailover.CONTINUE;
+            default ->
+                throw new InvalidServerSettingException("synod.journal.on-failover is '" + journal.onFailover()
+                        + "'. Set it to stop or continue, or leave it out for stop");
+        };
         return new DatabaseSettings(
-                url, Optional.ofNullable(journal.username()), Optional.ofNullable(journal.password()));
+                url, Optional.ofNullable(journal.username()), Optional.ofNullable(journal.password()), onFailover);
     }
 
     /**

@@ -166,10 +166,13 @@ public record SynodServerProperties(
      * @param url URL of that database, {@code jdbc:postgresql://host:5432/synod}; nodes may share it
      * @param username user of that database, who creates and uses the tables {@code synod_journal_*}
      * @param password password of that user
+     * @param onFailover {@code stop}: the node does not start if a standby of that database was promoted, since it may
+     *     lack votes; {@code continue}: it starts, which is safe only if the standbys are synchronous
      */
     public record Journal(
             @DefaultValue("file") String type,
             @Nullable String url,
             @Nullable String username,
-            @Nullable String password) {}
+            @Nullable String password,
+            @DefaultValue("stop") String onFailover) {}
 }

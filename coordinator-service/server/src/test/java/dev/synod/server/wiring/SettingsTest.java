@@ -96,10 +96,12 @@ class SettingsTest {
                     "SYNOD_JOURNAL_TYPE", "jpa",
                     "SYNOD_JOURNAL_URL", "jdbc:postgresql://db/synod?password=secret",
                     "SYNOD_JOURNAL_USERNAME", "ada",
+                    "SYNOD_JOURNAL_ON_FAILOVER", "continue",
                     "SYNOD_JOURNAL_PASSWORD", "secret"));
 
             assertThat(plan.database()).contains(new DatabaseSettings(
-                    "jdbc:postgresql://db/synod?password=secret", Optional.of("ada"), Optional.of("secret")));
+                    "jdbc:postgresql://db/synod?password=secret", Optional.of("ada"), Optional.of("secret"),
+                    DatabaseSettings.OnFailover.CONTINUE));
             assertThat(plan.database().orElseThrow()).hasToString("jdbc:postgresql://db/synod");
             assertThat(plan("pod").database()).isEmpty();
         }

@@ -8,8 +8,10 @@ import java.util.Optional;
  * @param url {@code synod.journal.url}, as in {@code jdbc:postgresql://host:5432/synod}
  * @param username {@code synod.journal.username}
  * @param password {@code synod.journal.password}
+ * @param onFailover {@code synod.journal.on-failover}
  */
-public record DatabaseSettings(String url, Optional<String> username, Optional<String> password) {
+public record DatabaseSettings(
+        String url, Optional<String> username, Optional<String> password, OnFailover onFailover) {
 
     /** Prefix of every URL that this journal can use. */
     public static final String POSTGRESQL = "jdbc:postgresql:";
@@ -18,6 +20,17 @@ public record DatabaseSettings(String url, Optional<String> username, Optional<S
         if (!url.startsWith(POSTGRESQL)) {
             throw new IllegalArgumentException("the URL of a journal's database begins with " + POSTGRESQL);
         }
+    }
+
+    /** Creates the settings of a node that does not start after a failover. */
+    public DatabaseSettings(String url, Optional<String> username, Optional<String> password) {
+        this(url, username, password, OnFailover.STOP);
+    }
+
+    /** What a node does at its start if a standby was promoted since the last one. */
+    public enum OnFailover {
+        STOP,
+        CONTINUE
     }
 
     /** The URL without parameters, which may contain a password. */

@@ -80,7 +80,11 @@ public final class JpaJournal implements Journal {
     public static JpaJournal open(DatabaseSettings settings, Identity identity) {
         JournalDatabase database = doing(settings, "opened", () -> JournalDatabase.open(settings, identity));
         try {
-            var fence = doing(settings, "opened", () -> WriteFence.take(database, identity));
+            var fence = doing(settings, "opened", () -> {
+                var taken = WriteFence.take(database, identity);
+                new FailoverCheck(settings, NodeKey.of(identity), taken.disk()).pass();
+                return taken;
+            });
             return new JpaJournal(settings, database, fence);
         } catch (RuntimeException | Error failed) {
             database.close();

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -41,11 +42,20 @@ public final class Postgres {
 
     /** One of a test's own, which it may harm. */
     public static Postgres start() {
-        // The library trades durability for speed; here durability is the point.
-        return start(EmbeddedPostgres.builder()
+        return start(durable());
+    }
+
+    /** One whose data stays in this directory, so that a test can start it again. */
+    static Postgres startIn(Path data) {
+        return start(durable().setDataDirectory(data).setCleanDataDirectory(false));
+    }
+
+    /** The library trades durability for speed; here durability is the point. */
+    private static EmbeddedPostgres.Builder durable() {
+        return EmbeddedPostgres.builder()
                 .setServerConfig("fsync", "on")
                 .setServerConfig("synchronous_commit", "on")
-                .setServerConfig("full_page_writes", "on"));
+                .setServerConfig("full_page_writes", "on");
     }
 
     /** One that does not wait for its disk, though it says that it does. */
