@@ -74,7 +74,7 @@ const NUMBERED = [
 ];
 
 /** The columns of the cluster's own events. */
-const OWN = [...NUMBERED, ['What', sentence]];
+const OWN = [...NUMBERED, ['What', sentence, 'sentence']];
 
 const OTHERS = [
   ...NUMBERED,
