@@ -221,4 +221,55 @@ class DashboardInBrowserTest {
 
         assertThat(page.getByRole(AriaRole.HEADING).first()).hasText(lock);
     }
+
+    @Test
+    void aLockIsNotTakenFromAHolderThatTheDialogDidNotName() {
+        var next = http.session();
+        hold(lock, next, "b");
+        var page = askToBreak();
+        http.delete("/v1/locks/" + lock + "/holds/a").is(204);
+        assertThat(page.locator("dl")).containsText(next);
+
+        page.locator("dialog .primary").click();
+
+        assertThat(page.locator("dialog")).containsText("The lock was not broken");
+        assertThat(page.locator("dialog p").first()).containsText(session);
+        assertThat(http.get("/v1/locks/" + lock).json().path("holders")).hasSize(1);
+    }
+
+    @Test
+    void cancellingEndsTheCheckOfTheHolders() {
+        var page = askToBreak();
+        page.route("**/*consistency=linearizable", _ -> {});
+        var check = page.waitForRequest("**/*consistency=linearizable", page.locator("dialog .primary")::click);
+
+        button(page, "Cancel").click();
+
+        page.waitForCondition(() -> check.failure() != null);
+        assertThat(http.get("/v1/locks/" + lock).json().path("holders")).hasSize(1);
+    }
+
+    @Test
+    void aDoubleClickConfirmsOnce() {
+        var page = askToBreak();
+
+        var requests = page.locator("dialog .primary").evaluate("""
+                button => {
+                  let count = 0;
+                  window.fetch = () => new Promise(() => count++);
+                  button.click();
+                  button.click();
+                  return count;
+                }""");
+
+        assertThat(requests).isEqualTo(1);
+    }
+
+    private Page askToBreak() {
+        var page = browser.open("#/locks/" + lock, Look.LIGHT);
+        button(page, "Operate").click();
+        button(page, "Break the lock").click();
+        page.getByLabel("Reason").fill("its holder hangs");
+        return page;
+    }
 }

@@ -61,7 +61,8 @@ export function signIn(why) {
  *
  * @param {string} text the button's text, such as "Break the lock"
  * @param {string} effect what happens then
- * @param {function(string)} change called with the reason; a function without a parameter needs none
+ * @param {function(string, AbortSignal)} change called with the reason, and a signal that the dialog was closed; a
+ *     function without a parameter needs no reason
  */
 export function operation(text, effect, change) {
   return operates() ? element('button', {type: 'button', onclick: () => ask(text, effect, change)}, text) : null;
@@ -70,7 +71,8 @@ export function operation(text, effect, change) {
 function ask(text, effect, change) {
   const field = element('input', {id: 'reason', name: 'reason', required: true, maxlength: 256, autocomplete: 'off'});
   const reason = [element('label', {for: 'reason'}, 'Reason, which others can read in the history'), field];
-  open(text, text, [element('p', {}, effect), change.length > 0 ? reason : []], () => change(field.value.trim()));
+  open(text, text, [element('p', {}, effect), change.length > 0 ? reason : []],
+    (signal) => change(field.value.trim(), signal));
 }
 
 /** Sends a change for {@link operation}, with the reason in its query. */
@@ -83,21 +85,27 @@ function open(title, confirm, content, onConfirm) {
     return;
   }
   const failed = element('p', {class: 'bad', role: 'alert'});
+  const button = element('button', {class: 'primary'}, confirm);
+  const closed = new AbortController();
   const submit = async (event) => {
     event.preventDefault();
+    button.disabled = true;
     try {
-      await onConfirm();
-      dialog?.close();
+      await onConfirm(closed.signal);
+      button.closest('dialog').close();
     } catch (failure) {
       replace(failed, failure.message);
+      button.disabled = false;
+      button.focus();
     }
   };
   dialog = element('dialog', {'aria-labelledby': 'dialog-title'},
     element('form', {onsubmit: submit}, element('h2', {id: 'dialog-title'}, title), content, failed,
       element('div', {class: 'buttons'},
         element('button', {type: 'button', onclick: () => dialog.close()}, 'Cancel'),
-        element('button', {class: 'primary'}, confirm))));
+        button)));
   dialog.addEventListener('close', () => {
+    closed.abort();
     dialog.remove();
     dialog = null;
   });

@@ -64,10 +64,19 @@ function one(main, route, api) {
       queue(lock.waiting),
     ],
     operations: (lock) => [lock.holders.length ? operation('Break the lock',
-      'Its holders lose it at once, and the next in the queue gets it. A holder that still works may not notice: only '
-        + 'the fencing token protects what it writes to.',
-      (reason) => remove(path, reason)) : null],
+      `This takes the lock from ${lock.holders.map((hold) => hold.session).join(', ')} at once. The next in the `
+        + 'queue gets it. A holder that still works may not notice: only the fencing token protects what it writes to.',
+      async (reason, signal) => {
+        if (tokens(await api.get(`${path}?consistency=linearizable`, {signal})) !== tokens(lock)) {
+          throw new Error('The lock was not broken, because its holders have changed. Cancel, and look at it again.');
+        }
+        await remove(path, reason);
+      }) : null],
   });
+}
+
+function tokens(lock) {
+  return lock.holders.map((hold) => hold.fencingToken).sort().join();
 }
 
 function queue(waiting) {
