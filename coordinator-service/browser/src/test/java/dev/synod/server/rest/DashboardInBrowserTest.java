@@ -272,4 +272,41 @@ class DashboardInBrowserTest {
         page.getByLabel("Reason").fill("its holder hangs");
         return page;
     }
+
+    @Test
+    void warnsWhileTheInstanceIsSilent() {
+        var page = browser.open("#/locks", Look.LIGHT);
+        page.clock().install();
+        page.addInitScript("""
+                const real = fetch;
+                window.fetch = async (url, options) => {
+                  const response = await real(url, options);
+                  const transform = (bytes, out) => window.isFrozen || out.enqueue(bytes);
+                  return String(url).endsWith('/stream')
+                    ? new Response(response.body.pipeThrough(new TransformStream({transform}))) : response;
+                };""");
+        page.reload();
+        assertThat(page.locator("#connection")).hasText("Live");
+
+        page.evaluate("window.isFrozen = true");
+        page.clock().runFor(6_000);
+        assertThat(page.locator("#connection")).hasText("This instance does not answer");
+        assertThat(page.getByText("may be out of date")).isVisible();
+
+        page.evaluate("window.isFrozen = false");
+        page.clock().runFor(2_000);
+        assertThat(page.locator("#notice")).isHidden();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#/locks", "#/diagram"})
+    void warnsWhileTheInstanceHasNoPresident(String address) {
+        coordinator.stands(ClusterTest.standing(new NodeId(1), Role.FOLLOWING, Optional.empty()));
+        var page = browser.open(address, Look.LIGHT);
+        assertThat(page.getByText("may be out of date")).isVisible();
+        assertThat(page.locator("#connection")).hasText("No president");
+
+        coordinator.forget();
+        assertThat(page.locator("#notice")).isHidden();
+    }
 }

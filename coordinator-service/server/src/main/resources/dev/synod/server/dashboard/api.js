@@ -4,6 +4,9 @@ const BASE = new URL('../', import.meta.url);
 const TOKEN = 'synod.token';
 const RETRY_MILLIS = 2000;
 
+/** The cluster's stream sends once a second. A frozen instance keeps the connection open, and sends nothing. */
+const SILENCE_MILLIS = 5000;
+
 /** An answer other than 2xx, or none: then the status is 0. */
 export class ApiError extends Error {
   /** @param {object} problem as in RFC 9457: type, title, detail */
@@ -77,11 +80,11 @@ async function answer(path, options) {
 }
 
 /**
- * Reads server-sent events, and connects again if the connection ends. It is not an EventSource, because that cannot
- * send a token.
+ * Reads server-sent events, and connects again if the connection ends or is silent. It is not an EventSource, because
+ * that cannot send a token.
  *
  * @param {Object<string, function>} handlers by the event's name; `*` gets all others. Called with (data, name, id)
- * @param {function(string)} onState called with `live`, `lost` or `refused`; after `refused` nothing follows
+ * @param {function(string)} onState called with `lost` or `refused`; after `refused` nothing follows
  * @returns {function()} ends the stream
  */
 export function stream(path, handlers, onState = () => {}) {
@@ -98,11 +101,17 @@ export function stream(path, handlers, onState = () => {}) {
 async function run(path, handlers, onState, signal) {
   let last = '';
   while (!signal.aborted) {
+    const attempt = new AbortController();
+    const abort = () => attempt.abort();
+    let silence = setTimeout(abort, SILENCE_MILLIS);
+    signal.onabort = abort;
     try {
       const headers = authorized({Accept: 'text/event-stream'});
-      const response = await answer(path, {signal, headers: last ? {...headers, 'Last-Event-ID': last} : headers});
-      onState('live');
+      const response = await answer(path, {
+        signal: attempt.signal, headers: last ? {...headers, 'Last-Event-ID': last} : headers});
       for await (const event of events(response.body)) {
+        clearTimeout(silence);
+        silence = setTimeout(abort, SILENCE_MILLIS);
         last = event.id ?? last;
         if (event.data !== undefined && !signal.aborted) {
           (handlers[event.name] ?? handlers['*'])?.(JSON.parse(event.data), event.name, event.id);
@@ -116,7 +125,7 @@ async function run(path, handlers, onState, signal) {
         onState('refused');
         return;
       }
-      if (!(failure instanceof ApiError) && !(failure instanceof TypeError)) {
+      if (!attempt.signal.aborted && !(failure instanceof ApiError) && !(failure instanceof TypeError)) {
         console.error(failure);
       }
     }

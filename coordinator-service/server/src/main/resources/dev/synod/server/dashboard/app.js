@@ -4,6 +4,7 @@ import * as api from './api.js';
 import {script, style} from './assets.js';
 import {label, signIn, toggle} from './caller.js';
 import {element, replace} from './dom.js';
+import {start} from './live.js';
 
 /** The pages by their name in the address. A page's module, libraries and styles are loaded when it is first shown. */
 const PAGES = {
@@ -99,4 +100,5 @@ document.querySelector('.skip').addEventListener('click', (event) => {
 });
 showTheme();
 showCaller();
+start();
 navigate();

@@ -28,11 +28,11 @@ export function follow(onNews) {
   if (latest) {
     onNews({...latest, changes: []});
   }
-  start();
   return () => followers.delete(onNews);
 }
 
-function start() {
+/** Opens the stream. Every page needs it, at least for the notice that it may be out of date. */
+export function start() {
   if (end || document.hidden) {
     return;
   }
@@ -47,6 +47,7 @@ function stop() {
 
 function receive(message) {
   latest = message;
+  showState(message.cluster.president === null ? 'noPresident' : 'live');
   progress.push({at: Date.now() / 1000, chosen: message.cluster.chosenThrough});
   progress.splice(0, progress.length - KEPT);
   recent.unshift(...message.changes.toReversed());
@@ -55,14 +56,18 @@ function receive(message) {
 }
 
 function showState(state) {
-  const [text, tone] = {
+  const [text, tone, warning] = {
     live: ['Live', 'good'],
-    lost: ['This instance does not answer', 'bad'],
+    lost: ['This instance does not answer', 'bad', 'This instance does not answer.'],
+    noPresident: ['No president', 'bad', 'This instance hears no president.'],
     refused: ['Not live', 'muted'],
   }[state];
   const place = document.getElementById('connection');
   place.title = state === 'refused' ? 'Reload the page to see changes' : '';
   replace(place, element('span', {class: `dot ${tone}`}), text);
+  const notice = document.getElementById('notice');
+  notice.hidden = !warning;
+  replace(notice, warning ? `${warning} What this page shows may be out of date. Try another instance.` : null);
 }
 
 document.addEventListener('visibilitychange', () => (document.hidden ? stop() : start()));
