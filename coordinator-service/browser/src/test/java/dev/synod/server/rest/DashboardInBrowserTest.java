@@ -309,4 +309,22 @@ class DashboardInBrowserTest {
         coordinator.forget();
         assertThat(page.locator("#notice")).isHidden();
     }
+
+    @Test
+    void oneSlowAnswerDoesNotStopAList() {
+        var page = browser.open("#/locks?search=" + lock, Look.LIGHT);
+        assertThat(page.locator("tbody tr")).hasCount(1);
+        page.clock().setFixedTime(0);
+        page.route("**/v1/locks?*", route -> {
+            page.clock().setFixedTime(30_000);
+            route.resume();
+        }, new Page.RouteOptions().setTimes(1));
+        page.reload();
+        assertThat(page.locator("tbody tr")).hasCount(1);
+
+        hold(lock + ".next", session, "b");
+        page.clock().setFixedTime(41_000);
+
+        assertThat(page.locator("tbody tr")).hasCount(2);
+    }
 }

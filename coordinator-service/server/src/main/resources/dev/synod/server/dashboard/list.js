@@ -117,7 +117,8 @@ class ListPage {
     const {topic} = this.list;
     this.isStale ||= !topic || message.changes.some((event) => event.topic === topic)
       || Date.now() - this.readAt > READ_AGAIN_MILLIS;
-    if (this.isStale && !this.reading && Date.now() - this.readAt > PAUSE * this.took) {
+    const pause = Math.min(PAUSE * this.took, this.took + READ_AGAIN_MILLIS);
+    if (this.isStale && !this.reading && Date.now() - this.readAt > pause) {
       this.read();
     }
   }
