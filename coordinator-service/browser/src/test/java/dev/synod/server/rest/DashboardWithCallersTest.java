@@ -30,6 +30,7 @@ class DashboardWithCallersTest {
     static void callers(DynamicPropertyRegistry registry) {
         var file = CallersUnderTest.file(
                 bearer("operator", OPERATOR, "*:*:*"),
+                bearer("locks", "locks-secret", "locks:*:*"),
                 bearer("team", "team-secret", "cluster:read:*,locks:read:team.*"));
         registry.add("synod.security.callers", file::toString);
     }
@@ -85,5 +86,37 @@ class DashboardWithCallersTest {
 
         assertThat(page.locator("tbody")).containsText("team.a");
         assertThat(page.locator("main")).not().containsText("other.b");
+    }
+
+    @Test
+    void refreshesWithoutTheRightToTheStream() {
+        var page = openWithoutStream("#/locks");
+        assertThat(page.locator("tbody")).containsText("team.a");
+
+        hold("later.c");
+        page.clock().runFor(10_000);
+
+        assertThat(page.locator("tbody")).containsText("later.c");
+    }
+
+    @Test
+    void showsTheResultOfAnOperationWithoutTheRightToTheStream() {
+        hold("stuck.d");
+        var page = openWithoutStream("#/locks/stuck.d");
+
+        page.locator(".operations button").click();
+        page.getByLabel("Reason").fill("its holder hangs");
+        page.locator("dialog .primary").click();
+
+        assertThat(page.getByLabel("Now")).containsText("Nobody holds this lock.");
+    }
+
+    private Page openWithoutStream(String address) {
+        var page = browser.open(address, Look.LIGHT);
+        page.clock().install();
+        signIn(page, "locks-secret");
+        page.reload();
+        assertThat(page.locator("#connection")).hasText("Not live");
+        return page;
     }
 }

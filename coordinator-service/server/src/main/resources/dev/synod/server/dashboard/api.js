@@ -84,7 +84,7 @@ async function answer(path, options) {
  * that cannot send a token.
  *
  * @param {Object<string, function>} handlers by the event's name; `*` gets all others. Called with (data, name, id)
- * @param {function(string)} onState called with `lost` or `refused`; after `refused` nothing follows
+ * @param {function(string, number)} onState called with `lost`, or `refused` and the status; after `refused` nothing follows
  * @returns {function()} ends the stream
  */
 export function stream(path, handlers, onState = () => {}) {
@@ -122,7 +122,7 @@ async function run(path, handlers, onState, signal) {
         return;
       }
       if (failure instanceof ApiError && failure.status >= 400 && failure.status < 500 && failure.status !== 429) {
-        onState('refused');
+        onState('refused', failure.status);
         return;
       }
       if (!attempt.signal.aborted && !(failure instanceof ApiError) && !(failure instanceof TypeError)) {

@@ -3,6 +3,7 @@
 
 import {get, send, token} from './api.js';
 import {element, replace} from './dom.js';
+import {refresh} from './live.js';
 
 const OPERATES = 'synod.operates';
 
@@ -72,7 +73,7 @@ function ask(text, effect, change) {
   const field = element('input', {id: 'reason', name: 'reason', required: true, maxlength: 256, autocomplete: 'off'});
   const reason = [element('label', {for: 'reason'}, 'Reason, which others can read in the history'), field];
   open(text, text, [element('p', {}, effect), change.length > 0 ? reason : []],
-    (signal) => change(field.value.trim(), signal));
+    (signal) => change(field.value.trim(), signal).finally(refresh));
 }
 
 /** Sends a change for {@link operation}, with the reason in its query. */

@@ -83,6 +83,7 @@ export function eventList(events) {
 export function history(place, api, topic, key, concerns = () => true) {
   const found = [];
   let next = null;
+  let isForbidden = false;
   const read = async () => {
     try {
       let page;
@@ -98,12 +99,15 @@ export function history(place, api, topic, key, concerns = () => true) {
       } while (page.events.length === READ_AT_ONCE);
       replace(place, found.length ? eventList(found) : element('p', {class: 'muted'}, 'Nothing is stored.'));
     } catch (failure) {
+      isForbidden = failure.status === 403;
       if (failure.status === 410) {
         next = null;
       }
       replace(place, element('p', {class: 'muted'}, failure.message));
     }
   };
-  read();
-  return read;
+  let reading = read();
+  return () => {
+    reading = reading.then(() => isForbidden || read()); // two reads at once would add the same events twice
+  };
 }

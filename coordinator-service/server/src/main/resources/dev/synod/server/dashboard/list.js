@@ -28,7 +28,7 @@ export function showList(main, route, api, list) {
   const page = new ListPage(route, api, list);
   replace(main, page.elements());
   page.read();
-  const unfollow = follow((message) => page.heard(message));
+  const unfollow = follow((message) => page.heard(message), () => page.reading ?? page.read());
   return () => {
     unfollow();
     page.reading?.abort();

@@ -5,9 +5,10 @@ import {element, replace} from './dom.js';
 
 const KEPT = 180;
 
-const followers = new Set();
+const followers = new Map();
 let end = null;
 let latest = null;
+let polling;
 
 /** A caller may lack the right to the topics that tell of changes. So everything is read again after this time. */
 export const READ_AGAIN_MILLIS = 10_000;
@@ -21,10 +22,11 @@ export const recent = [];
 /**
  * Calls `onNews(message)` once a second with what GET /v1/cluster/stream sends, and at once with the newest message.
  *
+ * @param {function()} readAgain called after the user's own operation, and regularly if the stream is forbidden
  * @returns {function()} ends this
  */
-export function follow(onNews) {
-  followers.add(onNews);
+export function follow(onNews, readAgain = () => {}) {
+  followers.set(onNews, readAgain);
   if (latest) {
     onNews({...latest, changes: []});
   }
@@ -37,10 +39,21 @@ export function start() {
     return;
   }
   recent.length = 0;
-  end = stream('/v1/cluster/stream', {cluster: receive}, showState);
+  end = stream('/v1/cluster/stream', {cluster: receive}, (state, status) => {
+    showState(state);
+    if (status === 403) {
+      polling = setInterval(refresh, READ_AGAIN_MILLIS);
+    }
+  });
+}
+
+/** Makes the page read what it shows again. */
+export function refresh() {
+  followers.forEach((readAgain) => readAgain());
 }
 
 function stop() {
+  clearInterval(polling);
   end?.();
   end = null;
 }
@@ -52,7 +65,7 @@ function receive(message) {
   progress.splice(0, progress.length - KEPT);
   recent.unshift(...message.changes.toReversed());
   recent.length = Math.min(recent.length, 100);
-  followers.forEach((follower) => follower(message));
+  followers.forEach((_, onNews) => onNews(message));
 }
 
 function showState(state) {
@@ -63,7 +76,7 @@ function showState(state) {
     refused: ['Not live', 'muted'],
   }[state];
   const place = document.getElementById('connection');
-  place.title = state === 'refused' ? 'Reload the page to see changes' : '';
+  place.title = state === 'refused' ? 'Live updates need the right cluster:read' : '';
   replace(place, element('span', {class: `dot ${tone}`}), text);
   const notice = document.getElementById('notice');
   notice.hidden = !warning;
@@ -71,6 +84,7 @@ function showState(state) {
 }
 
 document.addEventListener('visibilitychange', () => (document.hidden ? stop() : start()));
+addEventListener('synod:unauthenticated', () => clearInterval(polling));
 addEventListener('synod:caller', () => {
   stop();
   start();

@@ -28,9 +28,14 @@ export function showThing(main, route, api, thing) {
   const operations = element('div', {class: 'operations'});
   const events = element('div', {});
   let isReading = false;
+  let isStale = false;
   let readAt = 0;
 
   async function read() {
+    isStale = isReading; // the answer that is on its way may be older than the change
+    if (isReading) {
+      return;
+    }
     isReading = true;
     readAt = Date.now();
     try {
@@ -43,6 +48,9 @@ export function showThing(main, route, api, thing) {
     }
     await explain(why, api, thing);
     isReading = false;
+    if (isStale) {
+      read();
+    }
   }
 
   replace(main,
@@ -56,12 +64,15 @@ export function showThing(main, route, api, thing) {
   const readEvents = history(events, api, thing.topic, thing.key, thing.concerns);
   const unfollow = follow((message) => {
     const changes = message.changes.filter((event) => event.topic.startsWith('synod.'));
-    if ((changes.length > 0 || Date.now() - readAt > READ_AGAIN_MILLIS) && !isReading) {
+    if (changes.length > 0 || Date.now() - readAt > READ_AGAIN_MILLIS) {
       read();
     }
     if (changes.some((event) => event.topic === thing.topic)) {
       readEvents();
     }
+  }, () => {
+    read();
+    readEvents();
   });
   return unfollow;
 }

@@ -35,6 +35,9 @@ function one(main, route, api) {
   let isReading = false;
 
   async function read() {
+    if (isReading) {
+      return;
+    }
     isReading = true;
     try {
       const query = new URLSearchParams({prefix: route.name, limit: 1, consistency: 'local'});
@@ -61,11 +64,7 @@ function one(main, route, api) {
     element('p', {class: 'muted'}, `The newest ${NEWEST} events, newest first.`),
     events);
   read();
-  return follow(() => {
-    if (!isReading) {
-      read();
-    }
-  });
+  return follow(read, read);
 }
 
 const NUMBERED = [
