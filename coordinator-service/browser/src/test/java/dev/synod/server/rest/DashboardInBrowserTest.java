@@ -327,4 +327,20 @@ class DashboardInBrowserTest {
 
         assertThat(page.locator("tbody tr")).hasCount(2);
     }
+
+    @Test
+    void numbersInEventsAreNotRounded() {
+        var topic = Http.unique("orders");
+        var data = "[9007199254740993,1e400,0.10000000000000000001]";
+        var id = publish(topic, data);
+
+        assertThat(browser.open("#/topics/" + topic, Look.LIGHT).locator(".data")).hasText(data);
+        assertThat(browser.open("#/diagram?topic=" + topic + "&event=" + id, Look.LIGHT).locator("details pre"))
+                .containsText("9007199254740993");
+    }
+
+    private String publish(String topic, String data) {
+        var event = "{\"session\":\"%s\",\"type\":\"placed\",\"data\":%s}".formatted(session, data);
+        return http.post("/v1/topics/" + topic + "/events", event).is(201).text("id");
+    }
 }

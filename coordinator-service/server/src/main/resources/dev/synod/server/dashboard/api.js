@@ -51,7 +51,23 @@ async function request(method, path, body, {signal}) {
   }
   const response = await answer(path, {
     method, headers, signal, body: body === undefined ? undefined : JSON.stringify(body)});
-  return response.status === 204 ? null : response.json();
+  return response.status === 204 ? null : parseAnswer(await response.text());
+}
+
+/**
+ * Keeps the numbers in the data of events as they were published, for JSON.stringify: a double rounds 9007199254740993.
+ * A reviver is slow, so it only runs if some number is long or has an exponent.
+ */
+function parseAnswer(text) {
+  const body = JSON.parse(text);
+  if (JSON.rawJSON && Array.isArray(body.events) && /[:,[]\s*-?([\d.]{16}|[\d.]+e)/i.test(text)) {
+    const exact = JSON.parse(text, (_, value, {source}) =>
+      (typeof value === 'number' && String(value) !== source ? JSON.rawJSON(source) : value));
+    body.events.forEach((event, i) => {
+      event.data = exact.events[i].data;
+    });
+  }
+  return body;
 }
 
 function authorized(headers) {
