@@ -343,4 +343,42 @@ class DashboardInBrowserTest {
         var event = "{\"session\":\"%s\",\"type\":\"placed\",\"data\":%s}".formatted(session, data);
         return http.post("/v1/topics/" + topic + "/events", event).is(201).text("id");
     }
+
+    @Test
+    void aTopicIsNotDownloadedAgainForEachEvent() {
+        var topic = Http.unique("orders");
+        var data = '"' + "x".repeat(10_000) + '"';
+        for (int i = 0; i < 50; i++) {
+            publish(topic, data);
+        }
+        var page = browser.open("#/topics/" + topic, Look.LIGHT);
+        assertThat(page.locator("tbody tr")).hasCount(50);
+
+        var answer = page.waitForResponse("**/events?*", () -> publish(topic, data));
+
+        assertThat(answer.body().length).isLessThan(30_000);
+        assertThat(page.locator("tbody td").first()).hasText("51");
+        assertThat(page.locator("tbody tr")).hasCount(50);
+
+        http.delete("/v1/topics/" + topic).is(204);
+        publish(topic, "7");
+        assertThat(page.locator(".data")).hasText(new String[] {"7"});
+    }
+
+    /** After a restore, other events can have the sequences of those that the page shows. */
+    @Test
+    void aRestoredTopicLosesTheEventsThatAreGone() {
+        var topic = Http.unique("orders");
+        var restored = Http.unique("orders");
+        List.of("1", "2").forEach(data -> publish(topic, data));
+        List.of("7", "8", "9").forEach(data -> publish(restored, data));
+        var page = browser.open("#/topics/" + topic, Look.LIGHT);
+        assertThat(page.locator(".data")).hasCount(2);
+
+        page.route("**/events?*", route -> route.resume(
+                new Route.ResumeOptions().setUrl(route.request().url().replace(topic, restored))));
+        publish(topic, "3");
+
+        assertThat(page.locator(".data")).hasText(new String[] {"9", "8", "7"});
+    }
 }

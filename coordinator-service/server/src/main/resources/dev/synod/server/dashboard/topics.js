@@ -31,7 +31,8 @@ function all(main, route, api) {
 
 function one(main, route, api) {
   const events = element('div', {class: 'table cards'});
-  let shown = -1;
+  let shown = [];
+  let shownThrough = -1;
   let isReading = false;
 
   async function read() {
@@ -43,15 +44,14 @@ function one(main, route, api) {
       const query = new URLSearchParams({prefix: route.name, limit: 1, consistency: 'local'});
       const {topics} = await api.get(`/v1/topics?${query}`);
       const topic = topics.find((found) => found.topic === route.name) ?? {firstSequence: 1, lastSequence: 0};
-      if (topic.lastSequence !== shown) {
-        const after = Math.max(topic.firstSequence - 1, topic.lastSequence - NEWEST);
-        const page = await api.get(
-          `/v1${api.path('topics', route.name, 'events')}?after=${after}&limit=${NEWEST}&consistency=local`);
-        replace(events, page.events.length ? table(page.events.toReversed())
+      if (topic.lastSequence !== shownThrough) {
+        shown = await newest(api, route.name, topic, shown);
+        replace(events, shown.length ? table(shown.toReversed())
           : element('p', {class: 'empty'}, 'This topic has no events.'));
-        shown = topic.lastSequence;
+        shownThrough = topic.lastSequence;
       }
     } catch (failure) {
+      shownThrough = -1;
       replace(events, element('p', {class: 'bad'}, failure.message));
     }
     isReading = false;
@@ -65,6 +65,21 @@ function one(main, route, api) {
     events);
   read();
   return follow(read, read);
+}
+
+/**
+ * The newest events, oldest first. Of those that are known, only the last is read again: after a restore, its sequence
+ * may belong to another event.
+ */
+async function newest(api, name, topic, known) {
+  const start = Math.max(topic.firstSequence - 1, topic.lastSequence - NEWEST);
+  const kept = known.filter((event) => event.sequence > start && event.sequence <= topic.lastSequence);
+  const last = kept.pop();
+  const query = new URLSearchParams({after: last ? last.sequence - 1 : start, limit: NEWEST, consistency: 'local'});
+  const {events} = await api.get(`/v1${api.path('topics', name, 'events')}?${query}`);
+  const isRestored = last
+    && (known[0].sequence > start + 1 || last.id !== events[0]?.id || last.publishedAt !== events[0].publishedAt);
+  return isRestored ? newest(api, name, topic, []) : [...kept, ...events].slice(-NEWEST);
 }
 
 const NUMBERED = [
