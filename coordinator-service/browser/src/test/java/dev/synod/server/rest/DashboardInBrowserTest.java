@@ -381,4 +381,24 @@ class DashboardInBrowserTest {
 
         assertThat(page.locator(".data")).hasText(new String[] {"9", "8", "7"});
     }
+
+    @Test
+    void aPageThatCannotBeLoadedSaysSo() {
+        var page = browser.open("#/locks", Look.LIGHT);
+        page.route("**/jobs.js", Route::abort);
+
+        page.locator("#pages").getByText("Jobs").click();
+
+        assertThat(page.locator("main")).containsText("could not be loaded");
+    }
+
+    @Test
+    void aLongNameFitsTheWindow() {
+        var name = Http.unique("L".repeat(180));
+        hold(name, session, "b");
+        var page = browser.open("#/locks/" + name, Look.PHONE);
+        assertThat(page.getByLabel("Why")).containsText(name);
+
+        assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth")).isEqualTo(0);
+    }
 }

@@ -119,4 +119,23 @@ class DashboardWithCallersTest {
         assertThat(page.locator("#connection")).hasText("Not live");
         return page;
     }
+
+    @Test
+    void refusesATokenThatCannotBeSent() {
+        var page = browser.open("#/locks", Look.LIGHT);
+        signIn(page, "abc…");
+
+        assertThat(page.locator("dialog")).containsText("Copy it again");
+    }
+
+    @Test
+    void forgetsTheClusterAfterSigningOut() {
+        var page = browser.open("", Look.LIGHT);
+        signIn(page, OPERATOR);
+        assertThat(page.locator("h1")).containsText("Node 1 works alone");
+
+        page.getByText("Sign out").click();
+
+        assertThat(page.locator("h1")).hasText("Overview");
+    }
 }

@@ -63,7 +63,8 @@ async function navigate() {
   } catch (failure) {
     console.warn(failure);
     if (turn === shown) {
-      replace(main, element('h1', {}, page.title), element('p', {}, 'This instance has no such page.'));
+      replace(main, element('h1', {}, page.title),
+        element('p', {}, 'This page could not be loaded. Reload it when this instance answers.'));
     }
   }
 }

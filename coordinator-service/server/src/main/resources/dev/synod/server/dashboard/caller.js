@@ -52,6 +52,9 @@ export function signIn(why) {
       'You see and do what its rights allow. The command "synod token" makes one. This page forgets it when you close '
       + 'the tab.'),
   ], async () => {
+    if (/[^ -\xff]/.test(field.value.trim())) {
+      throw new Error('This token has a character that a browser cannot send. Copy it again.');
+    }
     token.set(field.value.trim());
     changed();
   });

@@ -86,6 +86,8 @@ function showState(state) {
 document.addEventListener('visibilitychange', () => (document.hidden ? stop() : start()));
 addEventListener('synod:unauthenticated', () => clearInterval(polling));
 addEventListener('synod:caller', () => {
+  latest = null;
+  progress.length = 0;
   stop();
   start();
 });
