@@ -100,7 +100,7 @@ async function answer(path, options) {
  * that cannot send a token.
  *
  * @param {Object<string, function>} handlers by the event's name; `*` gets all others. Called with (data, name, id)
- * @param {function(string, number)} onState called with `lost`, or `refused` and the status; after `refused` nothing follows
+ * @param {function(string, number)} onState called with `lost`, or `refused` and the status: then nothing follows
  * @returns {function()} ends the stream
  */
 export function stream(path, handlers, onState = () => {}) {
