@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A clock with timers that stands still until a test advances it, for a process and for its cluster.
@@ -44,6 +45,7 @@ public final class VirtualTimers implements Timers {
     private final List<Driven> driven = new CopyOnWriteArrayList<>();
     private final VirtualThreads workers = new VirtualThreads();
     private final Object advancing = new Object();
+    private volatile @Nullable Thread pauser;
     private volatile long nanos;
     private long numbered;
 
@@ -120,6 +122,7 @@ public final class VirtualTimers implements Timers {
 
     /** Pauses the process, as SIGSTOP does: time goes on, but none of its tasks run. */
     public void pause() {
+        pauser = Thread.currentThread();
         workers.stop();
     }
 
@@ -145,6 +148,9 @@ public final class VirtualTimers implements Timers {
     /** Waits for a future. Time may advance in the meantime. */
     @Override
     public <T> T await(CompletableFuture<T> ready) {
+        if (!ready.isDone() && isPaused() && Thread.currentThread().equals(pauser)) { // it would wait forever
+            throw new CompletionException(new SynodException.Unavailable("this process is paused. Call resume()"));
+        }
         try {
             workers.await(ready, new AtomicInteger());
             return ready.join();

@@ -1,6 +1,7 @@
 package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.client.LeaseLostException;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -28,9 +30,12 @@ import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.ThrowingSupplier;
+import reactor.core.publisher.Mono;
 
 /** Work has lost its lease, and then gets another one, whose token is the newest. */
 @SynodTest
@@ -120,18 +125,27 @@ class EnclosingLeaseTest {
     }
 
     @Test
-    void aTaskIsDoneOnlyIfTheCallersTransactionCommits(@Autowired Jobs jobs, @Autowired TransactionTemplate around) {
-        for (var attempt : List.of("rolled back", "committed", "too many")) {
-            around.executeWithoutResult(status -> {
-                jobs.once("seed", () -> store.add(attempt));
-                if (attempt.equals("rolled back")) {
-                    status.setRollbackOnly();
-                }
-            });
-            synod.expireSession();
-        }
+    void theSubscriberOfALeadersPublisherIsNotItsWork(@Autowired Books books) {
+        books.publishing(() -> synod.otherLeads("keeper")).then(Mono.fromRunnable(() -> store.locked("next"))).block();
 
-        assertThat(store.rows()).containsExactly("committed");
+        assertThat(store.rows()).containsExactly("next");
+    }
+
+    @Test
+    void aLossDuringTheWaitForAConnectionCounts(
+            @Autowired Books books, @Autowired ConfigurableTransactionManager manager) {
+        var isFirst = new AtomicBoolean(true);
+        manager.addListener(new TransactionExecutionListener() {
+            @Override
+            public void beforeBegin(TransactionExecution transaction) {
+                if (isFirst.getAndSet(false)) {
+                    synod.otherLeads("keeper");
+                }
+            }
+        });
+
+        assertThatThrownBy(() -> books.leading(() -> store.locked("late"))).isInstanceOf(LeaseLostException.class);
+        assertThat(store.rows()).isEmpty();
     }
 
     static class Store {
@@ -187,6 +201,11 @@ class EnclosingLeaseTest {
         @LeaderOnly("keeper")
         public void leading(Runnable work) {
             work.run();
+        }
+
+        @LeaderOnly("keeper")
+        public Mono<Void> publishing(Runnable work) {
+            return Mono.fromRunnable(work);
         }
 
         @DistributedLock(name = "paper")

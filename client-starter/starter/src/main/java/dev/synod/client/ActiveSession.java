@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** One session from its opening to its end, by this process's clock, with the leases that belong to it. */
 class ActiveSession {
@@ -19,6 +20,9 @@ class ActiveSession {
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
+
+    /** The requests with outcomes of runs that Synod has not confirmed. */
+    private final Map<SessionLease, Runnable> outcomes = new ConcurrentHashMap<>();
 
     private boolean hasEnded;
     private boolean hadLockDelay;
@@ -48,6 +52,10 @@ class ActiveSession {
 
     LateRequests late() {
         return late;
+    }
+
+    Map<SessionLease, Runnable> outcomes() {
+        return outcomes;
     }
 
     SessionClock clock() {

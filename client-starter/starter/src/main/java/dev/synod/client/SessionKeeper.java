@@ -459,12 +459,24 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             return;
         }
         try {
-            CompletableFuture.runAsync(() -> closeQuietly(last.session()), executor)
+            CompletableFuture.runAsync(() -> reportAndClose(last), executor)
                     .get(settings.closeTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.debug("closing the session failed; it ends with its TTL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Another process would repeat a run whose outcome Synod does not know. */
+    private void reportAndClose(ActiveSession last) {
+        for (var report : last.outcomes().values()) {
+            try {
+                report.run();
+            } catch (RuntimeException e) {
+                LOG.debug("the last report of a run failed: {}", describe(e));
+            }
+        }
+        closeQuietly(last.session());
     }
 }

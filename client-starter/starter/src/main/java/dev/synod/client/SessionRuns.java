@@ -228,7 +228,9 @@ public final class SessionRuns implements Runs {
             }
             var request = new OutcomeRequest(Optional.of(fencingToken()), Optional.of(outcome), detail);
             var what = "the run " + named.firing + " of " + named.job;
-            new PersistentRelease(what, session(), executor, () -> tell(request)).now().ifPresent(this::refuse);
+            Runnable report = () -> tell(request);
+            session().outcomes().put(this, report);
+            new PersistentRelease(what, session(), executor, report).now().ifPresent(this::refuse);
         }
 
         private void refuse(SynodException.Refused over) {
@@ -241,13 +243,18 @@ public final class SessionRuns implements Runs {
         private void tell(OutcomeRequest request) {
             try {
                 client.finish(named.job, named.firing, request);
-                claimed.remove(named);
+                confirmed();
             } catch (SynodException.Refused refused) {
                 if (refused.isOver()) {
-                    claimed.remove(named);
+                    confirmed();
                 }
                 throw refused;
             }
+        }
+
+        private void confirmed() {
+            claimed.remove(named);
+            session().outcomes().remove(this);
         }
     }
 }

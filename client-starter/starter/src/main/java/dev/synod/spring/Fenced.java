@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
  * transaction, and {@link LeaderOnly}, {@link DistributedLock} or {@link OncePerCluster} on itself or on its caller.
  *
  * <p>Of several annotations, the innermost one gives the token. The method fails with {@code LeaseLostException} if the
- * lead, run or exclusive lock of another one is lost when it begins; they are not checked again at the commit.
+ * lead, run or exclusive lock of another one is lost when it begins; they are not checked again at the commit. Only
+ * callers in the same thread count, and none that returns a publisher or suspends.
  *
  * <p>Without these annotations, the token is that of the lock which the thread acquired last through Spring
  * Integration, ShedLock or {@code java.util.concurrent.locks.Lock}. With ShedLock's annotations, set

@@ -25,8 +25,12 @@ public final class CurrentLease {
 
     private CurrentLease() {}
 
-    /** A lease of the thread, and those of the calls around it. */
-    record Scope(Lease lease, @Nullable Scope outer) {}
+    /**
+     * A lease of the thread, and those of the calls around it.
+     *
+     * @param encloses false for a publisher's lease: its thread may also run the subscriber's next steps
+     */
+    record Scope(Lease lease, boolean encloses, @Nullable Scope outer) {}
 
     /** The current lease; empty if there is none. */
     public static Optional<Lease> current() {
@@ -38,14 +42,15 @@ public final class CurrentLease {
     /**
      * Checks the leases of the annotations and of {@link #with} around the current one. Work that has lost one of them
      * must not use the current token: that may be newer than the token of the process that has taken the work over.
+     * Shared locks, permits and the leases of publishers do not count.
      *
-     * @throws LeaseLostException if one of them is lost. A lock that was released on purpose is not lost
+     * @throws LeaseLostException if one of them is no longer valid, except for a lock that was released
      */
     public static void requireEnclosingValid() {
         var current = CURRENT.get();
         for (var scope = current == null ? null : current.outer(); scope != null; scope = scope.outer()) {
             var lease = scope.lease();
-            if (!lease.isValid() && !(lease instanceof LockUse lock && lock.isClosed())) {
+            if (scope.encloses() && !lease.isValid() && !(lease instanceof LockUse lock && lock.isClosed())) {
                 throw new LeaseLostException(lease.name(), lease.fencingToken());
             }
         }
@@ -89,7 +94,7 @@ public final class CurrentLease {
     /** Runs {@code work} under a lease, as an annotation would. */
     public static <T extends @Nullable Object, E extends Exception> T with(Lease lease, LeasedWork<T, E> work)
             throws E {
-        var outer = enter(lease);
+        var outer = enter(lease, true);
         try {
             return work.call();
         } finally {
@@ -107,13 +112,14 @@ public final class CurrentLease {
     }
 
     /** Sets the current lease of a call. Pass the result, the leases before it, to {@link #leave}. */
-    static @Nullable Scope enter(LeaseSource source, Lease lease) {
-        return source.isExclusive() ? enter(lease) : CURRENT.get();
+    static @Nullable Scope enter(LeaseInvocation call, Lease lease) {
+        boolean encloses = call.end().returned() != ReturnKind.PUBLISHER;
+        return call.source().isExclusive() ? enter(lease, encloses) : CURRENT.get();
     }
 
-    private static @Nullable Scope enter(Lease lease) {
+    private static @Nullable Scope enter(Lease lease, boolean encloses) {
         var outer = CURRENT.get();
-        CURRENT.set(new Scope(lease, outer));
+        CURRENT.set(new Scope(lease, encloses, outer));
         return outer;
     }
 

@@ -40,11 +40,12 @@ public final class JobRunner implements Jobs {
                     task.run(); // if it throws, the run stays open until the session ends, and can be claimed again
                     return claimed;
                 });
-                TransactionEnd.afterCompletion(status -> {
-                    if (status == TransactionEnd.Status.COMMITTED) {
-                        claimed.succeeded();
-                    }
-                });
+                if (TransactionEnd.isPending()) {
+                    TransactionEnd.beforeCommit(claimed::requireValid); // another process may have repeated the task
+                    TransactionEnd.afterCommit(claimed::succeeded);
+                } else {
+                    claimed.succeeded();
+                }
             });
             return run.isPresent();
         } finally {

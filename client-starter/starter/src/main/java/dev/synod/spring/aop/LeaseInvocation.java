@@ -71,7 +71,7 @@ record LeaseInvocation(
     }
 
     private @Nullable Object run(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
-        var outer = CurrentLease.enter(source, lease);
+        var outer = CurrentLease.enter(this, lease);
         var interruption = whenLost == WhenLost.INTERRUPT ? new CallInterrupter() : null;
         var unwatch = interruption == null ? null : source.onLost(lease, interruption);
         var result = WorkResult.DONE;

@@ -138,7 +138,7 @@ final class ReactorCalls {
 
         private Flux<Object> work(Lease granted, OuterLeases before) {
             Publisher<Object> work = subscriber -> transaction.during(() -> {
-                var outer = CurrentLease.enter(guard.source(), granted);
+                var outer = CurrentLease.enter(guard, granted);
                 try {
                     inner = guard.inner(invocation);
                     LockUse.with(locks, () -> {

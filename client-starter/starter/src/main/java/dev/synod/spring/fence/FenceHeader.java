@@ -11,7 +11,7 @@ import org.springframework.http.client.ClientHttpResponse;
  * Adds the current thread's fencing token to HTTP requests, for a {@link FenceFilter} to check. Use it in clients of
  * services that guard the same names: {@code RestClient.builder().requestInterceptor(new FenceHeader())}.
  *
- * <p>A request fails with {@code LeaseLostException} if the thread has lost a lease around the current one.
+ * <p>A request fails if {@link CurrentLease#requireEnclosingValid} throws.
  */
 public final class FenceHeader implements ClientHttpRequestInterceptor {
 

@@ -90,6 +90,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var method = method(call);
             var name = names.of(method, call.getArguments(), lease);
             explained(lease, () -> guards.of(method, type(call)).guard(name, lease.fencingToken()));
+            CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
             return call.proceed();
         }
     }

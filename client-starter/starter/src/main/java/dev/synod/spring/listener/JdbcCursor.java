@@ -4,6 +4,7 @@ import dev.synod.api.Generations;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.fence.RowWaitWarning;
+import dev.synod.spring.listener.CausalCursor.Reader;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.sql.SQLException;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -143,7 +145,7 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public void move(Reader reader, long sequence, Runnable work) {
-        var end = new AtomicReference<>(Status.COMMITTED);
+        var end = new AtomicReference<@Nullable Status>();
         try {
             together.executeWithoutResult(status -> {
                 requireSameDatabase(reader);
@@ -154,7 +156,13 @@ final class JdbcCursor implements CausalCursor {
         } catch (UnexpectedRollbackException | DataIntegrityViolationException refused) {
             throw new DeliveryException("the listener's transaction could not commit", refused);
         } catch (RuntimeException failed) {
-            throw end.get() != Status.COMMITTED && isOfWork(failed)
+            if (end.get() == Status.COMMITTED) {
+                LOG.error("listener {} has committed event {} of {}, but a step after the commit failed and is not"
+                        + " repeated. If the listener publishes an event, that may be lost",
+                        reader.name(), sequence, reader.topic(), failed);
+                throw failed;
+            }
+            throw end.get() != null && isOfWork(failed)
                     ? new DeliveryException("the listener's transaction could not commit", failed)
                     : failed;
         }

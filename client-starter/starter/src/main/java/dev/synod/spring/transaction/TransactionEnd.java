@@ -54,6 +54,11 @@ public final class TransactionEnd {
         }
     }
 
+    /** Runs the check just before the pending transaction commits. If it throws, the transaction is rolled back. */
+    public static void beforeCommit(Runnable check) {
+        TransactionTasks.current().beforeCommit(check);
+    }
+
     /**
      * Runs the task after the commit, or now if no transaction is pending. The tasks of a transaction run in the order
      * of these calls, before its other listeners. Exceptions reach the caller of the transaction. The task does not run
