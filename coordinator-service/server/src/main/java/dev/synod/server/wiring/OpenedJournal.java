@@ -28,7 +28,7 @@ record OpenedJournal(NodeConfiguration plan, Journal journal, Optional<String> d
         logSmallHeap(settled);
         return switch (settled.role()) {
             case OBSERVER -> new OpenedJournal(settled, MemoryJournal.ofObserver(), Optional.empty());
-            case VOTER -> voter(settled.database().isPresent() ? settled : inhabited(settled));
+            case VOTER -> voter(settled.database().isPresent() ? withoutFiles(settled) : inhabited(settled));
         };
     }
 
@@ -43,6 +43,16 @@ record OpenedJournal(NodeConfiguration plan, Journal journal, Optional<String> d
                     capacity >> 20,
                     NodeSettings.Limits.HEAP_FOR_STATE * (StateMeter.STANDARD >> 20));
         }
+    }
+
+    /** A restore writes files. Nodes that ignore them would found an empty cluster, whose tokens begin again. */
+    private static NodeConfiguration withoutFiles(NodeConfiguration plan) {
+        if (PreviousNodes.of(plan.directory()).now().equals(Optional.of(plan.self()))) {
+            throw new InvalidServerSettingException("synod.journal.type is 'jpa', but synod.node.data-dir="
+                    + plan.directory() + " has a journal of node " + plan.self() + ". To use it, as after a restore,"
+                    + " leave out the settings synod.journal.*. If you no longer need it, move that directory away");
+        }
+        return plan;
     }
 
     /** The configuration of the node that the data directory belongs to now, if another node was replaced there. */

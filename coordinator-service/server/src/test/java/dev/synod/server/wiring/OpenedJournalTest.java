@@ -59,6 +59,22 @@ class OpenedJournalTest {
                 .contains(directory.toString(), "is damaged", "on-damage=replace", "/v1/cluster/members");
     }
 
+    /** As after a restore. With empty journals, the nodes would found a cluster whose tokens begin again. */
+    @Test
+    void aNodeWithADatabaseDoesNotIgnoreItsJournalInFiles() {
+        vote("stop");
+        var plan = read(List.of(
+                "synod.node.id=3",
+                "synod.cluster.members=1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103",
+                "synod.node.data-dir=" + directory,
+                "synod.journal.type=jpa",
+                "synod.journal.url=jdbc:postgresql://127.0.0.1:1/synod"));
+
+        assertThatThrownBy(() -> OpenedJournal.open(plan))
+                .isInstanceOf(InvalidServerSettingException.class)
+                .hasMessageContainingAll(directory.toString(), "leave out the settings synod.journal.*");
+    }
+
     @Test
     void aNodeWithADatabaseIsNotToldToReplaceItself() {
         var plan = read(List.of(

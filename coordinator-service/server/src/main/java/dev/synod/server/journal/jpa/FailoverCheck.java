@@ -77,7 +77,8 @@ final class FailoverCheck {
                     + " votes, and a lock could be granted twice. Then replace the node, or restore a backup if half of"
                     + " the voters or more used this database: docs/cluster.md. If it lost none, run \"update"
                     + " synod_journal_timeline set timeline = " + now + " where timeline = " + before + "\" in it, and"
-                    + " start the node again. With synchronous standbys, set synod.journal.on-failover=continue");
+                    + " start the node again. With synchronous standbys, set synod.journal.on-failover=continue."
+                    + " In any case, make sure that the old primary cannot come back");
         }
         LOG.info("{}. The node starts, since synod.journal.on-failover is continue", what);
     }
