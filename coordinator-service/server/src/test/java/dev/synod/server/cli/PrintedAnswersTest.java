@@ -164,6 +164,16 @@ class PrintedAnswersTest {
         assertThat(instance.run("pause", "invoices", "--reason=x").said().strip()).isEqualTo("paused invoices");
     }
 
+    /** A script would publish the event again. */
+    @Test
+    void anEventIsPublishedAlthoughItsSessionCannotBeClosed() {
+        instance.answers("POST /v1/sessions", "{\"id\":\"cli@7\"}")
+                .answers("POST /v1/topics/", "{\"id\":\"cli@7:1\",\"sequence\":1}")
+                .answers("DELETE /v1/sessions/", "502 Bad Gateway");
+
+        assertThat(instance.run("publish", "orders", "placed").exitCode()).isZero();
+    }
+
     /** Only a refusal means that nothing has changed. */
     @ParameterizedTest
     @CsvSource({"403, 77", "409, 77", "503, 69", "504, 69"})

@@ -106,7 +106,7 @@ public final class LocksCommand extends ListingCommand {
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
                 " 0:nobody holds it",
-                "69:no instance answered",
+                "69:no instance answered; look who holds it before you try again",
                 "77:the instance refused; the message says why"
             },
             footer = {"", "Example: synod locks break ledger --reason 'its holder hangs'"})

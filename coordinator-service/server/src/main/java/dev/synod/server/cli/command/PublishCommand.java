@@ -75,7 +75,16 @@ public final class PublishCommand extends PrintingCommand {
         try {
             return show(publish(instance, own, event));
         } finally {
+            close(instance, own);
+        }
+    }
+
+    /** A failure must not change the exit code: a script would publish the event again. */
+    private void close(InstanceClient instance, String own) {
+        try {
             instance.delete("/v1/sessions/" + encoded(own), WITHIN);
+        } catch (IOException unanswered) {
+            err().println("synod: the session " + own + " is left to expire: " + unanswered.getMessage());
         }
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:another node is president",
-            "69:no instance answered",
+            "69:no instance answered; try again only with --to, or it may move back",
             "77:the instance refused; the message says why"
         },
         footer = {"", "Example: synod transfer --to 2"})
