@@ -102,7 +102,8 @@ class LostWhileWaitingTest {
 
     @Test
     void aPublisherOfADeposedLeaderFails() {
-        var result = waiting(() -> books.publish().toFuture(), this::depose).join();
+        var result = new CompletableFuture<String>();
+        waiting(() -> books.publish().subscribe(result::complete, result::completeExceptionally), this::depose).join();
 
         assertThat(result).failsWithin(MINUTE).withThrowableThat().withCauseInstanceOf(NotLeaderException.class);
         assertThat(books.begun()).isEmpty();
