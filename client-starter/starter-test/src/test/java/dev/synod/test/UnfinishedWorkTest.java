@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
 import dev.synod.client.LeaseLostException;
+import dev.synod.client.LockOptions;
+import dev.synod.client.Locks;
+import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.Jobs;
@@ -18,6 +21,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -93,6 +98,17 @@ class UnfinishedWorkTest {
     }
 
     @Test
+    void theRestOfThatTransactionDoesNotNeedTheRun() {
+        transaction.executeWithoutResult(outer -> {
+            firstAttempt(TransactionStatus::setRollbackOnly);
+            store.add("rest");
+            synod.expireSession();
+        });
+
+        assertThat(store.rows()).containsExactly("rest");
+    }
+
+    @Test
     void aTaskThatHasLostItsRunDoesNotCommit() {
         assertThatThrownBy(() -> firstAttempt(status -> synod.expireSession())).isInstanceOf(LeaseLostException.class);
 
@@ -100,11 +116,25 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    void aShutdownRepeatsTheReportOfAFinishedRun(@Autowired ConfigurableApplicationContext context) {
+    void aTaskIsDoneAlthoughAnEventOfItsTransactionIsLost(@Autowired Billing billing) {
+        assertThatThrownBy(() -> transaction.execute(status -> jobs.once(task, () -> billing.bill("first"))))
+                .isInstanceOf(SynodException.Unavailable.class);
+        synod.reconnect();
+        synod.advance(Duration.ofSeconds(2));
+
+        assertThat(rowsAfterSecondAttempt()).containsExactly("first");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aShutdownRepeatsTheReportOfAFinishedRun(int lockDelay, @Autowired ConfigurableApplicationContext context) {
+        var options = new LockOptions(LockOptions.Mode.EXCLUSIVE, 1, Duration.ofSeconds(lockDelay));
+        var held = context.getBean(Locks.class).tryAcquire(task, options, Duration.ZERO).orElseThrow();
         firstAttempt(status -> synod.cutOff());
         synod.reconnect();
 
         context.stop();
+        held.close();
         context.start();
 
         assertThat(rowsAfterSecondAttempt()).containsExactly("first");

@@ -456,7 +456,9 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         last.end();
         if (last.hadLockDelay()) {
             LOG.warn("a lock with a lockDelay is still held, so the session is left to expire; release it before");
-            return;
+            if (last.outcomes().isEmpty()) {
+                return;
+            }
         }
         try {
             CompletableFuture.runAsync(() -> reportAndClose(last), executor)
@@ -477,6 +479,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 LOG.debug("the last report of a run failed: {}", describe(e));
             }
         }
-        closeQuietly(last.session());
+        if (!last.hadLockDelay()) {
+            closeQuietly(last.session());
+        }
     }
 }

@@ -22,7 +22,7 @@ public interface Jobs {
      * Runs a task if no process has ever done so under this name, for example at the first start of a new release.
      * Other processes do not wait for it. If the task throws, or if its process dies, the next call after the end of
      * that process runs it again. That also holds if the caller's transaction does not commit, or if the session
-     * ends before Synod has heard of the success. A run that is lost before the commit rolls that transaction back.
+     * ends before Synod has heard of the success. That transaction fails if the run is lost when its commit begins.
      *
      * @param name a name in the namespace of the jobs
      * @return whether the task ran in this call. False does not mean that the task is done: it may still be running, or

@@ -40,12 +40,7 @@ public final class JobRunner implements Jobs {
                     task.run(); // if it throws, the run stays open until the session ends, and can be claimed again
                     return claimed;
                 });
-                if (TransactionEnd.isPending()) {
-                    TransactionEnd.beforeCommit(claimed::requireValid); // another process may have repeated the task
-                    TransactionEnd.afterCommit(claimed::succeeded);
-                } else {
-                    claimed.succeeded();
-                }
+                TransactionEnd.whenCommitted(claimed::requireValid, claimed::succeeded);
             });
             return run.isPresent();
         } finally {

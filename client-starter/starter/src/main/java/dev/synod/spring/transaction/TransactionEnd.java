@@ -54,9 +54,19 @@ public final class TransactionEnd {
         }
     }
 
-    /** Runs the check just before the pending transaction commits. If it throws, the transaction is rolled back. */
-    public static void beforeCommit(Runnable check) {
-        TransactionTasks.current().beforeCommit(check);
+    /**
+     * Reports work that the thread has just done, once it is committed, or now if no transaction is pending. Does
+     * nothing more if the work is rolled back, also to a savepoint.
+     *
+     * @param check runs in a transaction: now, and when its commit begins. An exception prevents the commit
+     */
+    public static void whenCommitted(Runnable check, Runnable report) {
+        if (isPending()) {
+            CommitWatch.register(check, report);
+            check.run();
+        } else {
+            report.run();
+        }
     }
 
     /**

@@ -21,7 +21,6 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
 
-    private final List<Runnable> beforeCommit = new ArrayList<>();
     private final List<Runnable> afterCommit = new ArrayList<>();
     private final List<Consumer<Status>> afterCompletion = new ArrayList<>();
 
@@ -50,15 +49,6 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
         var tasks = new TransactionTasks();
         TransactionSynchronizationManager.registerSynchronization(tasks);
         return tasks;
-    }
-
-    void beforeCommit(Runnable check) {
-        beforeCommit.add(check);
-    }
-
-    @Override
-    public void beforeCommit(boolean readOnly) {
-        beforeCommit.forEach(Runnable::run);
     }
 
     void afterCommit(Runnable task) {
