@@ -17,6 +17,7 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The archive's tables in a database. A server without an archive does not load this class. */
 final class ArchiveDatabase implements AutoCloseable {
@@ -55,11 +56,25 @@ final class ArchiveDatabase implements AutoCloseable {
     static ArchiveDatabase open(ArchiveSettings settings) {
         var pool = pool(settings);
         try {
+            if (settings.kind() == ArchiveSettings.Kind.OWN) {
+                dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
+            }
             RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
             return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA));
         } catch (RuntimeException | Error failed) {
             pool.close();
             throw failed;
+        }
+    }
+
+    /** H2 creates tables outside of transactions. After a crash in between, Flyway would refuse the file for good. */
+    private static void dropTablesIfAllAreEmpty(JdbcTemplate h2) {
+        var tables = h2.queryForList(
+                "select table_name from information_schema.tables where table_schema = 'PUBLIC' and table_name <> ?",
+                String.class,
+                HISTORY);
+        if (tables.stream().allMatch(table -> h2.queryForList("select 1 from \"" + table + "\" limit 1").isEmpty())) {
+            h2.execute("drop all objects");
         }
     }
 
