@@ -137,5 +137,6 @@ class DashboardWithCallersTest {
         page.getByText("Sign out").click();
 
         assertThat(page.locator("h1")).hasText("Overview");
+        assertThat(page.locator("#notice")).containsText("may be out of date");
     }
 }

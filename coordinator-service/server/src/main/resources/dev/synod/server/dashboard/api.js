@@ -76,6 +76,7 @@ function authorized(headers) {
 }
 
 async function answer(path, options) {
+  const sentToken = token.get();
   let response;
   try {
     response = await fetch(new URL(path.replace(/^\//, ''), BASE), {cache: 'no-store', ...options});
@@ -89,7 +90,7 @@ async function answer(path, options) {
     return response;
   }
   const problem = await response.json().catch(() => ({title: response.statusText}));
-  if (response.status === 401) {
+  if (response.status === 401 && sentToken === token.get()) { // the user may have signed in meanwhile
     dispatchEvent(new CustomEvent('synod:unauthenticated', {detail: problem}));
   }
   throw new ApiError(response.status, problem);

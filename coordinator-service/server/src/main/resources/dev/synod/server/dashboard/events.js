@@ -107,7 +107,14 @@ export function history(place, api, topic, key, concerns = () => true) {
     }
   };
   let reading = read();
+  let isQueued = false;
   return () => {
-    reading = reading.then(() => isForbidden || read()); // two reads at once would add the same events twice
+    if (!isQueued && !isForbidden) {
+      isQueued = true;
+      reading = reading.then(() => { // two reads at once would add the same events twice
+        isQueued = false;
+        return read();
+      });
+    }
   };
 }

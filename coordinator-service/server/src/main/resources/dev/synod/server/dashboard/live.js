@@ -40,7 +40,7 @@ export function start() {
   }
   recent.length = 0;
   end = stream('/v1/cluster/stream', {cluster: receive}, (state, status) => {
-    showState(state);
+    showState(status === 403 ? 'forbidden' : state);
     if (status === 403) {
       polling = setInterval(refresh, READ_AGAIN_MILLIS);
     }
@@ -73,17 +73,25 @@ function showState(state) {
     live: ['Live', 'good'],
     lost: ['This instance does not answer', 'bad', 'This instance does not answer.'],
     noPresident: ['No president', 'bad', 'This instance hears no president.'],
-    refused: ['Not live', 'muted'],
+    refused: ['Not live', 'muted', 'Live updates were refused.'],
+    forbidden: ['Not live', 'muted'],
   }[state];
   const place = document.getElementById('connection');
-  place.title = state === 'refused' ? 'Live updates need the right cluster:read' : '';
+  place.title = state === 'forbidden' ? 'Live updates need the right cluster:read' : '';
   replace(place, element('span', {class: `dot ${tone}`}), text);
   const notice = document.getElementById('notice');
   notice.hidden = !warning;
-  replace(notice, warning ? `${warning} What this page shows may be out of date. Try another instance.` : null);
+  replace(notice, warning ? `${warning} What this page shows may be out of date.` : null);
 }
 
-document.addEventListener('visibilitychange', () => (document.hidden ? stop() : start()));
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden) {
+    stop();
+  } else {
+    start();
+    refresh();
+  }
+});
 addEventListener('synod:unauthenticated', () => clearInterval(polling));
 addEventListener('synod:caller', () => {
   latest = null;
