@@ -91,8 +91,14 @@ public sealed interface Command {
     /** Takes a hold out of the queue, if it still waits there for {@code attempt}. */
     record LeaveQueue(LockName lock, HoldName hold, AttemptId attempt) implements Command {}
 
-    /** Takes a lock away from its holders for an operator. The next in the queue gets it. */
-    record BreakLock(LockName lock) implements Command {}
+    /** Takes a lock away from its holders for an operator. With a token: only if one of them has it. */
+    record BreakLock(LockName lock, Optional<FencingToken> token) implements Command {
+
+        /** Takes the lock from any holder. */
+        public BreakLock(LockName lock) {
+            this(lock, Optional.empty());
+        }
+    }
 
     /** Ends the lock delay that began at {@code since}. The president submits it when the delay is over. */
     record LiftDelay(LockName lock, Position since) implements Command {}

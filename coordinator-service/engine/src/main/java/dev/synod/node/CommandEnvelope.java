@@ -42,6 +42,8 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     private static int needed(Command command) {
         return switch (command) {
             case Command.WithSession opening -> FeatureLevel.SESSION_IN_REQUEST;
+            case Command.BreakLock breaking when breaking.token().isPresent() -> FeatureLevel.CONDITIONAL_BREAK;
+            case Command.Forced forced -> needed(forced.command());
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());
             case Command other -> FeatureLevel.FIRST;

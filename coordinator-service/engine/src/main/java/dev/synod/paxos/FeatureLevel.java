@@ -40,8 +40,11 @@ public final class FeatureLevel {
     /** From this level on, one caller cannot create all topics or all jobs that the cluster may have. */
     public static final int CALLER_SHARES = 8;
 
+    /** From this level on, a request that breaks a lock can name the fencing token of the holder that it means. */
+    public static final int CONDITIONAL_BREAK = 9;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     private FeatureLevel() {}
 }

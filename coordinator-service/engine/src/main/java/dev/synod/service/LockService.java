@@ -346,13 +346,18 @@ public final class LockService {
                 : new Result.Failed<>(Problems.staleToken(tokens.stream().max(FencingToken::compareTo)), position);
     }
 
-    /** Takes a lock away from its holders. Their sessions stay open, except one that belongs to the hold alone. */
-    public Result<Result.Done> breakLock(String lock, OperatorReason reason, RequestContext request) {
+    /**
+     * Takes a lock away from its holders. Their sessions stay open, except one that belongs to the hold alone. With a
+     * fencing token, it does so only if a holder has that token: then a late or repeated request spares the next one.
+     */
+    public Result<Result.Done> breakLock(
+            String lock, Optional<String> fencingToken, OperatorReason reason, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("lock", lock, LockName::new);
+        var token = fields.fencingToken(fencingToken);
         reason.check(fields);
         fields.check();
-        return node.command(reason.command(new Command.BreakLock(name.orElseThrow())), request);
+        return node.command(reason.command(new Command.BreakLock(name.orElseThrow(), token)), request);
     }
 
     /** Shows which session waits for which, and the deadlocks. */

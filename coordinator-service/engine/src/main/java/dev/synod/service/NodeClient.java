@@ -288,8 +288,9 @@ public final class NodeClient {
         return failed(
                 ProblemType.UNKNOWN_OUTCOME,
                 "This instance does not know whether the request took effect. "
-                        + "Send the same request again to find out. But if it breaks a lock, deletes a topic, or"
-                        + " publishes without an Idempotency-Key, read the state first: it would take effect twice.");
+                        + "Send the same request again to find out. But if it breaks a lock without a fencingToken,"
+                        + " deletes a topic, or publishes without an Idempotency-Key, read the state first: it would"
+                        + " take effect twice.");
     }
 
     private <T> Result<T> failed(ProblemType type, String detail) {

@@ -175,8 +175,9 @@ class LockExplanationTest {
     @Test
     void anOperatorBrokeIt() {
         people.ask("ledger", a, "exclusive");
+        var reason = new OperatorReason("anna", Optional.of("it hangs"));
         people.done(people.locks()
-                .breakLock("ledger", new OperatorReason("anna", Optional.of("it hangs")), people.request()));
+                .breakLock("ledger", Optional.empty(), reason, people.request()));
 
         var broken = reason(people.whyLock("ledger"), "broken");
 

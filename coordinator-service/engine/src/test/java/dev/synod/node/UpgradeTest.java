@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
+import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
@@ -236,16 +237,33 @@ class UpgradeTest {
     /** The first release cannot read the command. */
     @Test
     void aRequestOpensItsSessionOnlyWhenAllVotersCanReadThat() {
-        var first = new Table(3, 1);
-        first.loseDisk(new NodeId(1));
-        first.install(new NodeId(2), FeatureLevel.SESSION_IN_REQUEST - 1);
-        List.of(1, 2, 3).forEach(node -> first.start(new NodeId(node)));
-        first.advance(Duration.ofSeconds(2));
+        var first = foundedAt(FeatureLevel.SESSION_IN_REQUEST - 1);
 
         assertThat(first.wait(first.node(3).submit(OPENING, WITHIN))).isEqualTo(new Answer.NotUpgraded<>());
         assertThat(table.wait(table.node(3).submit(OPENING, WITHIN)))
                 .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
                         .isInstanceOf(Outcome.RunFound.class));
+    }
+
+    @Test
+    void aBreakNamesItsHolderOnlyWhenAllVotersCanReadThat() {
+        var before = foundedAt(FeatureLevel.CONDITIONAL_BREAK - 1);
+        var breaking = new Command.BreakLock(new LockName("ledger"), Optional.of(new FencingToken(7)));
+        var forced = new Command.Forced("anna", Optional.empty(), breaking);
+
+        assertThat(before.wait(before.node(3).submit(forced, WITHIN))).isEqualTo(new Answer.NotUpgraded<>());
+        assertThat(before.wait(before.node(3).submit(new Command.BreakLock(breaking.lock()), WITHIN)))
+                .isInstanceOf(Answer.Done.class);
+        assertThat(table.wait(table.node(3).submit(forced, WITHIN))).isInstanceOf(Answer.Done.class);
+    }
+
+    private static Table foundedAt(int level) {
+        var old = new Table(3, 1);
+        old.loseDisk(new NodeId(1));
+        old.install(new NodeId(2), level);
+        List.of(1, 2, 3).forEach(node -> old.start(new NodeId(node)));
+        old.advance(Duration.ofSeconds(2));
+        return old;
     }
 
     @Test

@@ -238,6 +238,32 @@ class DashboardInBrowserTest {
     }
 
     @Test
+    void aBreakThatArrivesLateSparesTheNextHolder() {
+        hold(lock, http.session(), "b");
+        var page = askToBreak();
+        page.route("**/*reason=*", late -> {
+            http.delete("/v1/locks/" + lock + "/holds/a").is(204);
+            late.resume();
+        });
+
+        page.locator("dialog .primary").click();
+
+        assertThat(page.locator("dialog")).containsText("The lock was not broken");
+        assertThat(http.get("/v1/locks/" + lock).json().path("holders")).hasSize(1);
+    }
+
+    @Test
+    void aLockCanBeBrokenBeforeAnUpgradeIsFinished() {
+        var page = askToBreak();
+        var refusal = new Route.FulfillOptions().setStatus(409).setBody("{\"type\":\"urn:synod:error:not-upgraded\"}");
+        page.route("**/*fencingToken=*", early -> early.fulfill(refusal));
+
+        page.locator("dialog .primary").click();
+
+        assertThat(page.getByLabel("Now")).containsText("Nobody holds this lock.");
+    }
+
+    @Test
     void cancellingEndsTheCheckOfTheHolders() {
         var page = askToBreak();
         page.route("**/*consistency=linearizable", _ -> {});

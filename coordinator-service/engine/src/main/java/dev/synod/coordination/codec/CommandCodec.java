@@ -57,6 +57,7 @@ import dev.synod.coordination.name.ProcessName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Converts commands to the bytes in the ledger and back: a version, the kind of the command, then its parts in the
@@ -103,6 +104,7 @@ public final class CommandCodec {
     private static final int PAUSE_JOB = 29;
     private static final int RESUME_JOB = 30;
     private static final int WITH_SESSION = 31;
+    private static final int BREAK_LOCK_WITH_TOKEN = 32;
 
     private static final int IN_SESSION = 1;
     private static final int OWN_SESSION = 2;
@@ -129,7 +131,10 @@ public final class CommandCodec {
                         .optional(token, (writer, present) -> writer.number(present.number()));
             case LeaveQueue(var lock, var hold, var attempt) ->
                 out.tag(LEAVE_QUEUE).text(lock.text()).text(hold.text()).bits(attempt.number());
-            case BreakLock(var lock) -> out.tag(BREAK_LOCK).text(lock.text());
+            case BreakLock(var lock, var token) -> {
+                out.tag(token.isEmpty() ? BREAK_LOCK : BREAK_LOCK_WITH_TOKEN).text(lock.text());
+                token.ifPresent(present -> out.number(present.number()));
+            }
             case LiftDelay(var lock, var since) -> out.tag(LIFT_DELAY).text(lock.text()).number(since.number());
             case EnterElection enter -> write(enter, out);
             case Withdraw(var election, var candidate) ->
@@ -203,6 +208,7 @@ public final class CommandCodec {
                 new Release(lock(in), hold(in), in.optional(reader -> new FencingToken(reader.number())));
             case LEAVE_QUEUE -> new LeaveQueue(lock(in), hold(in), attempt(in));
             case BREAK_LOCK -> new BreakLock(lock(in));
+            case BREAK_LOCK_WITH_TOKEN -> new BreakLock(lock(in), Optional.of(new FencingToken(in.number())));
             case LIFT_DELAY -> new LiftDelay(lock(in), position(in));
             case ENTER_ELECTION -> new EnterElection(election(in), candidate(in), owner(in), in.text(), in.integer());
             case WITHDRAW -> new Withdraw(election(in), candidate(in));

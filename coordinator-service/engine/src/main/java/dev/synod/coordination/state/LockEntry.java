@@ -6,6 +6,7 @@ import dev.synod.coordination.Durations;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.LockView;
+import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.codec.Parts;
@@ -205,6 +206,16 @@ final class LockEntry {
                 .skip(Math.max(0, holders.size() - 1))
                 .findFirst()
                 .map(newest -> newest.state().token());
+    }
+
+    boolean isHeldWith(FencingToken token) {
+        return holders.values().stream().anyMatch(holder -> holder.state().token().equals(token));
+    }
+
+    /** Returns the answer to a request that cannot get the lock now. */
+    Outcome unavailable() {
+        return new Outcome.LockUnavailable(
+                seenHolders(Outcome.MOST_HOLDERS), queue.length(), delay().map(Delay::length));
     }
 
     Optional<HoldView> seen(HoldName hold) {

@@ -114,7 +114,7 @@ final class LockTable {
         if (before instanceof Waiter waiter) {
             if (asked.waiting() instanceof Waiting.No) {
                 leave(waiter.entry(), EndReason.CLOSED, transition);
-                return () -> unavailable(lock);
+                return lock::unavailable;
             }
             lock.queue().replace(new Waiter(waiter.entry(), asked.attempt(), asked.waiting()));
             tellOfWait(asked, transition);
@@ -130,7 +130,7 @@ final class LockTable {
         }
         boolean atOnce = lock.admits(asked.mode());
         if (!atOnce && asked.waiting() instanceof Waiting.No) {
-            return () -> unavailable(lock);
+            return lock::unavailable;
         }
         Optional<Outcome> bound = bound(asked, lock);
         if (bound.isPresent()) {
@@ -249,6 +249,9 @@ final class LockTable {
 
     Supplier<Outcome> breakLock(BreakLock asked, Transition transition) {
         Optional<LockEntry> found = find(asked.lock());
+        if (asked.token().isPresent() && found.filter(lock -> lock.isHeldWith(asked.token().get())).isEmpty()) {
+            return () -> new Outcome.StaleToken(found.flatMap(LockEntry::token));
+        }
         if (found.isEmpty()) {
             return Outcome.Done::new;
         }
@@ -403,13 +406,6 @@ final class LockTable {
             case HoldView.State.Held held -> new Outcome.Held(hold);
             case HoldView.State.Waiting waiting -> new Outcome.Waits(hold);
         };
-    }
-
-    private static Outcome unavailable(LockEntry lock) {
-        return new Outcome.LockUnavailable(
-                lock.seenHolders(Outcome.MOST_HOLDERS),
-                lock.queue().length(),
-                lock.delay().map(LockEntry.Delay::length));
     }
 
     List<LockEntry> page(Pages.Range range) {

@@ -154,6 +154,9 @@ class CommandCodecTest {
                         "01 06 06 6c6564676572 02 6131 0000000000000102"),
                 new Golden(new Command.BreakLock(LEDGER), "01 07 06 6c6564676572"),
                 new Golden(
+                        new Command.BreakLock(LEDGER, Optional.of(new FencingToken(1077))),
+                        "01 20 06 6c6564676572 b508"),
+                new Golden(
                         new Command.LiftDelay(LEDGER, new Position(Long.MAX_VALUE)),
                         "01 08 06 6c6564676572 ffffffffffffffff7f"),
                 new Golden(
@@ -304,7 +307,7 @@ class CommandCodecTest {
                     Arguments.of("", "bytes missing"),
                     Arguments.of("01", "bytes missing"),
                     Arguments.of("02 0a 07 7265706f727473 01 78", "version 2"),
-                    Arguments.of("01 20", "no command has the number 32"),
+                    Arguments.of("01 21", "no command has the number 33"),
                     Arguments.of("01 1f 01 70 01 00 00 01 01 6b 1f", "kind 31 within one of kind 31"),
                     Arguments.of("01 1f 01 70 01 00 00 00 06 01 6c 01 61 0000000000000001", "cannot open its session"),
                     Arguments.of("01 1f 01 70 01 00 00 01 01 6b 07 01 6c", "cannot open its session"),

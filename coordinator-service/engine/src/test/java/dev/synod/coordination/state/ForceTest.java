@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
+import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
@@ -58,6 +59,16 @@ class ForceTest {
                 .containsExactly("lock.broken", "lock.granted");
         isAnnas(told(ClusterEvents.LOCKS).getFirst());
         assertThat(told(ClusterEvents.LOCKS).getLast().content()).isInstanceOf(EventContent.OfHold.class);
+    }
+
+    @Test
+    void aBreakForAnExpiredHolderDoesNotEndItsLockDelay() {
+        play.ask(Ask.of("ledger", "a").in(session).delay(Duration.ofSeconds(30)));
+        var late = new Command.BreakLock(new LockName("ledger"), Optional.of(play.token("ledger", "a")));
+        play.expire(session);
+
+        assertThat(play.say(late)).isEqualTo(new Outcome.StaleToken(Optional.empty()));
+        assertThat(play.ask(Ask.of("ledger", "b").in(play.open("q")))).isInstanceOf(Outcome.LockUnavailable.class);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.synod.coordination.state;
 
-import dev.synod.coordination.CandidateView;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Acquire;
 import dev.synod.coordination.Command.EnterElection;
@@ -11,21 +10,17 @@ import dev.synod.coordination.Command.Owner.OwnSession;
 import dev.synod.coordination.Command.Release;
 import dev.synod.coordination.Command.TransferLead;
 import dev.synod.coordination.Command.Waiting;
-import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.SessionView;
-import dev.synod.coordination.name.CandidateName;
-import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.state.NaiveEntities.ACandidate;
 import dev.synod.coordination.state.NaiveEntities.AHold;
 import dev.synod.coordination.state.NaiveEntities.ASession;
 import dev.synod.coordination.state.NaiveEntities.AnEnd;
@@ -86,7 +81,8 @@ final class NaiveCoordination {
                         .ifPresent(hold -> leave(hold, false));
                 yield done();
             }
-            case Command.BreakLock(var lock) -> {
+            case Command.BreakLock(var lock, var token) when !mayBreak(lock, token) -> stale(lock);
+            case Command.BreakLock(var lock, var token) -> {
                 delays.remove(lock);
                 breakAll(holders(lock));
                 yield done();
@@ -120,6 +116,17 @@ final class NaiveCoordination {
             case Command.Forced forced -> throw new IllegalArgumentException("for NaiveEvents: " + forced);
             case Command.ByCaller asked -> throw new IllegalArgumentException("for NaiveEvents: " + asked);
         };
+    }
+
+    boolean mayBreak(LockName lock, Optional<FencingToken> token) {
+        return token.isEmpty()
+                || holders(lock).stream().anyMatch(holder -> holder.granted.map(FencingToken::grantedAt).equals(token));
+    }
+
+    private Outcome stale(LockName lock) {
+        return new Outcome.StaleToken(holders(lock).stream()
+                .map(holder -> FencingToken.grantedAt(holder.granted.orElseThrow()))
+                .max(Comparator.naturalOrder()));
     }
 
     private void breakAll(List<AHold> broken) {
@@ -322,9 +329,7 @@ final class NaiveCoordination {
         }
         Optional<FencingToken> token = hold.get().granted.map(FencingToken::grantedAt);
         if (asked.token().isPresent() && !asked.token().equals(token)) {
-            return new Outcome.StaleToken(holders(asked.lock()).stream()
-                    .map(holder -> FencingToken.grantedAt(holder.granted.orElseThrow()))
-                    .max(Comparator.naturalOrder()));
+            return stale(asked.lock());
         }
         leave(hold.get(), true);
         return done();

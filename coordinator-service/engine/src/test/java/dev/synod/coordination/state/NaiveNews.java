@@ -63,7 +63,7 @@ final class NaiveNews {
 
     /** What will be told of a command, and cannot be seen from how things stand after it. */
     void begin(Command command) {
-        if (command instanceof Command.BreakLock(var lock)) {
+        if (command instanceof Command.BreakLock(var lock, var token) && naive.mayBreak(lock, token)) {
             naive.withheldSince(lock).ifPresent(since -> expected.add(new Item(
                     ClusterEvents.LOCKS,
                     "delay.lifted",

@@ -130,16 +130,16 @@ final class RandomCommands {
             case 0, 1, 2 -> new Command.OpenSession(one(PROCESSES), ttl(), metadata(), key());
             case 3 -> new Command.CloseSession(session());
             case 4 -> new Command.ExpireSession(session());
-            case 5, 6 -> new Command.Release(one(LOCKS), one(HOLDS), token());
+            case 5, 6 -> new Command.Release(one(LOCKS), one(HOLDS), token(random));
             case 7, 8 -> new Command.LeaveQueue(one(LOCKS), one(HOLDS), attempt());
-            case 9 -> random.nextBoolean() ? new Command.BreakLock(one(LOCKS)) : lift();
+            case 9 -> random.nextBoolean() ? new Command.BreakLock(one(LOCKS), token(force)) : lift();
             case 10 -> lift();
             case 11, 12, 13, 14 -> new Command.EnterElection(
                     one(ELECTIONS), one(CANDIDATES), owner(), "value" + random.nextInt(2), random.nextInt(3) - 1);
             case 15 -> new Command.Withdraw(one(ELECTIONS), one(CANDIDATES));
             case 16 -> new Command.TransferLead(one(ELECTIONS), one(CANDIDATES));
             case 17, 18, 19 -> many();
-            case 20 -> new Command.ReleaseMany(one(HOLDS), token());
+            case 20 -> new Command.ReleaseMany(one(HOLDS), token(random));
             case 21 -> new Command.LeaveMany(one(HOLDS), attempt());
             case 22, 23 -> new Command.ClaimRun(
                     one(JOBS),
@@ -178,7 +178,7 @@ final class RandomCommands {
         RunView.Verdict verdict = one(List.of(RunView.Verdict.values()));
         Optional<String> detail = random.nextBoolean() ? Optional.of("rows: 7") : Optional.empty();
         Claim claim = claims.isEmpty() || random.nextInt(8) == 0
-                ? new Claim(one(JOBS), one(FIRINGS), recent())
+                ? new Claim(one(JOBS), one(FIRINGS), recent(random))
                 : claims.get(claims.size() - 1 - random.nextInt(Math.min(claims.size(), 4)));
         return new Command.FinishRun(claim.job(), claim.firing(), new FencingToken(claim.slot()), verdict, detail);
     }
@@ -187,11 +187,11 @@ final class RandomCommands {
     private record Claim(JobName job, Instant firing, long slot) {}
 
     private Command lift() {
-        return new Command.LiftDelay(one(LOCKS), new Position(recent()));
+        return new Command.LiftDelay(one(LOCKS), new Position(recent(random)));
     }
 
-    private long recent() {
-        return Math.max(1, now - random.nextInt(12));
+    private long recent(Random from) {
+        return Math.max(1, now - from.nextInt(12));
     }
 
     private SessionId session() {
@@ -235,8 +235,8 @@ final class RandomCommands {
         return random.nextBoolean() ? Optional.of("key" + random.nextInt(2)) : Optional.empty();
     }
 
-    private Optional<FencingToken> token() {
-        return random.nextInt(3) == 0 ? Optional.of(new FencingToken(recent())) : Optional.empty();
+    private Optional<FencingToken> token(Random from) {
+        return from.nextInt(3) == 0 ? Optional.of(new FencingToken(recent(from))) : Optional.empty();
     }
 
     private AttemptId attempt() {

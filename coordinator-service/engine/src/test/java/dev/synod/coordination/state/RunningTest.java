@@ -131,7 +131,8 @@ class RunningTest {
                     && asked.waiting() instanceof Waiting.InQueue) {
                 told.remove(asked.hold());
             }
-            if (command instanceof Command.BreakLock(var lock)) {
+            if (command instanceof Command.BreakLock(var lock, var token)
+                    && !(outcome instanceof Outcome.StaleToken)) {
                 told.remove(lock);
             }
             if (command instanceof Command.LiftDelay(var lock, var since)

@@ -119,7 +119,7 @@ final class Happenings {
         Command command = entry.meant().orElseThrow();
         noteThing(command);
         named = named(command, state).map(SessionId::toString);
-        if (command instanceof Command.BreakLock(LockName lock)
+        if (command instanceof Command.BreakLock(LockName lock, var token)
                 && state.lock(lock).holders().stream().anyMatch(one -> state.hold(one.hold()).isPresent())) {
             marks.reached(Mark.MANY_BROKEN);
         }

@@ -64,12 +64,15 @@ class LockController {
     }
 
     @DeleteMapping("/{lock}")
-    @AcceptsParameters(ApiParameter.REASON)
+    @AcceptsParameters({ApiParameter.FENCING_TOKEN, ApiParameter.REASON})
     @RequiresRight(Operation.BREAK_LOCKS)
     @ApiOperation(
-            description = "Breaks a lock: its holders lose it, but keep their sessions. For operators.", status = 204)
+            description = "Breaks a lock: its holders lose it, but keep their sessions. For operators."
+                    + " With a fencing token: only if a holder has it.",
+            status = 204,
+            problems = {ProblemType.NOT_UPGRADED, ProblemType.STALE_FENCING_TOKEN})
     Result<Result.Done> breakLock(@PathVariable String lock, HttpServletRequest request) {
         var reason = new OperatorReason(Caller.of(request).name(), ApiParameter.REASON.in(request));
-        return locks.breakLock(lock, reason, contexts.of(request));
+        return locks.breakLock(lock, ApiParameter.FENCING_TOKEN.in(request), reason, contexts.of(request));
     }
 }

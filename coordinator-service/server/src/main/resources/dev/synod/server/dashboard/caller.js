@@ -80,8 +80,8 @@ function ask(text, effect, change) {
 }
 
 /** Sends a change for {@link operation}, with the reason in its query. */
-export function remove(path, reason) {
-  return send('DELETE', `${path}?${new URLSearchParams({reason})}`);
+export function remove(path, reason, conditions = {}) {
+  return send('DELETE', `${path}?${new URLSearchParams({reason, ...conditions})}`);
 }
 
 function open(title, confirm, content, onConfirm) {

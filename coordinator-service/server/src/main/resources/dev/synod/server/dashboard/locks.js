@@ -67,12 +67,28 @@ function one(main, route, api) {
       `This takes the lock from ${lock.holders.map((hold) => hold.session).join(', ')} at once. The next in the `
         + 'queue gets it. A holder that still works may not notice: only the fencing token protects what it writes to.',
       async (reason, signal) => {
-        if (tokens(await api.get(`${path}?consistency=linearizable`, {signal})) !== tokens(lock)) {
+        const now = await api.get(`${path}?consistency=linearizable`, {signal});
+        if (tokens(now) !== tokens(lock) || !await breakIfHeld(path, reason, lock.holders.at(-1))) {
           throw new Error('The lock was not broken, because its holders have changed. Cancel, and look at it again.');
         }
-        await remove(path, reason);
       }) : null],
   });
+}
+
+/** Returns false if the hold has ended. A cluster whose upgrade is not finished cannot check this. */
+async function breakIfHeld(path, reason, {fencingToken}) {
+  try {
+    await remove(path, reason, {fencingToken});
+  } catch (error) {
+    if (error.type === 'stale-fencing-token') {
+      return false;
+    }
+    if (error.type !== 'not-upgraded') {
+      throw error;
+    }
+    await remove(path, reason);
+  }
+  return true;
 }
 
 function tokens(lock) {

@@ -111,6 +111,17 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void aBreakSaysIfNoHolderHasItsToken() {
+        instance.answers("DELETE /v1/locks/ledger", "412 {\"type\":\"urn:synod:error:stale-fencing-token\"}");
+
+        var late = instance.run("locks", "break", "ledger", "--reason=x", "--fencing-token=7");
+
+        assertThat(instance.requests()).containsExactly("DELETE /v1/locks/ledger?reason=x&fencingToken=7");
+        assertThat(late.said()).startsWith("Nothing was broken: no holder of ledger has the fencing token 7.");
+        assertThat(late.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void aMistypedNameDoesNotLookLikeABrokenLock() {
         instance.answers("DELETE /v1/locks/", "{}")
                 .answers("GET /v1/locks/ledger", ledger)

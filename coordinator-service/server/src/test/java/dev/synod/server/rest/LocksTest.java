@@ -141,6 +141,22 @@ class LocksTest {
     }
 
     @Test
+    void aRepeatedBreakWithATokenSparesTheNextHolder() {
+        String lock = Http.unique("lock");
+        String session = http.session();
+        var breaking = "/v1/locks/" + lock + "?fencingToken=";
+        long first = http.hold(lock, "a", session).is(200).json().path("fencingToken").asLong();
+        http.delete(breaking + first).is(204);
+        long next = http.hold(lock, "b", session).is(200).json().path("fencingToken").asLong();
+
+        var repeated = http.delete(breaking + first).is(ProblemType.STALE_FENCING_TOKEN);
+        http.delete(breaking).isInvalid("fencingToken");
+
+        assertThat(repeated.json().path("currentFencingToken").asLong()).isEqualTo(next);
+        http.get("/v1/locks/" + lock + "/check?fencingToken=" + next).is(204);
+    }
+
+    @Test
     void isListedByNameWhileHeldOrAwaited() {
         String prefix = Http.unique("listed") + ".";
         String session = http.session();

@@ -1,13 +1,16 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.ProblemType;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -106,6 +109,7 @@ public final class LocksCommand extends ListingCommand {
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
                 " 0:nobody holds it",
+                " 1:no holder has the fencing token; nothing was changed",
                 "69:no instance answered; look who holds it before you try again",
                 "77:the instance refused; the message says why"
             },
@@ -115,14 +119,27 @@ public final class LocksCommand extends ListingCommand {
         @Parameters(index = "0", paramLabel = "LOCK", description = "the lock")
         private String lock = "";
 
+        @Option(
+                names = "--fencing-token",
+                paramLabel = "NUMBER",
+                description = "only if a holder has this token; then a repeat spares the next holder")
+        private Optional<Long> token = Optional.empty();
+
         @Mixin
         private ReasonOption reason = new ReasonOption();
 
         @Override
         public Integer call() throws IOException {
             var path = "/v1/locks/" + encoded(lock);
-            boolean wasFree = isShownEmpty(path, "holders");
-            instance().delete(path + "?reason=" + encoded(reason.text()), WITHIN).orRefuse();
+            boolean wasFree = token.isEmpty() && isShownEmpty(path, "holders");
+            var condition = token.map(number -> "&fencingToken=" + number).orElse("");
+            var reply = instance().delete(path + "?reason=" + encoded(reason.text()) + condition, WITHIN);
+            if (token.isPresent() && reply.status() == ProblemType.STALE_FENCING_TOKEN.status()) {
+                out().println("Nothing was broken: no holder of " + lock + " has the fencing token " + token.get()
+                        + ".\nsynod locks " + lock + " shows who holds it now.");
+                return 1;
+            }
+            reply.orRefuse();
             out().println(wasFree
                     ? "Nobody held the lock " + lock + ". If it had a lock delay, that is over now.\n"
                             + "Is its name right? synod locks lists those that are held."
