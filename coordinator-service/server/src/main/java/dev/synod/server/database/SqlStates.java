@@ -11,10 +11,10 @@ public final class SqlStates {
 
     private SqlStates() {}
 
-    /** Whether a cause has this SQLSTATE. */
+    /** Whether a cause has this SQLSTATE, or one of this class, which is the first two characters. */
     public static boolean tellsOf(Throwable failure, String state) {
-        return causes(failure)
-                .anyMatch(cause -> cause instanceof SQLException said && state.equals(said.getSQLState()));
+        return causes(failure).anyMatch(cause ->
+                cause instanceof SQLException said && String.valueOf(said.getSQLState()).startsWith(state));
     }
 
     /** Whether the database, its driver or the pool caused the failure. */

@@ -3,14 +3,13 @@ package dev.synod.server.journal.jpa;
 import dev.synod.paxos.DiskId;
 import dev.synod.server.database.SqlStates;
 import dev.synod.server.journal.storage.JournalRefusedException;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * Notices at the start that the journal's database was a standby or a backup, which may lack the node's last votes.
@@ -38,8 +37,13 @@ final class FailoverCheck {
 
     /** Stores the timeline. Throws {@link JournalRefusedException} if it has changed, unless that is allowed. */
     void pass() {
-        var connections = new DriverManagerDataSource(settings.url(), JournalConnections.properties(settings));
-        var jdbc = JdbcClient.create(connections);
+        try (var connection = new SingleConnectionDataSource(settings.url(), true)) {
+            connection.setConnectionProperties(JournalConnections.properties(settings));
+            pass(JdbcClient.create(connection));
+        }
+    }
+
+    private void pass(JdbcClient jdbc) {
         timeline(jdbc).ifPresent(now -> {
             jdbc.sql("select timeline from synod_journal_timeline where cluster = ? and node = ? and disk = ?")
                     .params(key.cluster(), key.node(), disk.number())
@@ -59,8 +63,7 @@ final class FailoverCheck {
         try {
             return OptionalLong.of(Long.parseLong(jdbc.sql(TIMELINE).query(String.class).single(), 16));
         } catch (DataAccessException failed) {
-            var state = failed.getCause() instanceof SQLException cause ? String.valueOf(cause.getSQLState()) : "";
-            if (NOT_OFFERED.stream().noneMatch(state::startsWith)) {
+            if (NOT_OFFERED.stream().noneMatch(state -> SqlStates.tellsOf(failed, state))) {
                 throw failed;
             }
             LOG.warn("synod.journal.url={} does not tell its timeline ({}), so this node cannot notice a failover."
