@@ -17,6 +17,7 @@ import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.NotLeaderException;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
+import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,17 @@ class LostWhileWaitingTest {
     void aDeposedLeaderFallsBackWithoutTheLock() {
         assertThat(waiting(books::lead, this::depose)).succeedsWithin(MINUTE).isEqualTo("fallback");
         assertThat(books.begun()).isEmpty();
+    }
+
+    @Test
+    void theCallOfADeposedLeaderCountsAsRefused(@Autowired SynodAdvisors advisors) {
+        var keeper = advisors.elections().all().iterator().next();
+        long ran = keeper.ended();
+        long refused = keeper.refused();
+
+        waiting(books::lead, this::depose).join();
+
+        assertThat(List.of(keeper.ended() - ran, keeper.refused() - refused)).containsExactly(0L, 1L);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.synod.spring.transaction.TransactionEnd;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -117,14 +118,23 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
         /**
          * Publishes the result when it is complete and the caller's transaction has committed. What is returned does
          * not wait for that: the caller may wait for it in the transaction, and nobody can wait behind a plain future.
+         * But after the commit, a stage waits for its event. Otherwise the next holder of its lock could publish first.
          */
         private Object publishedLater(Object begun, ResultPublisher.Call call) {
             var known = CausalContextHolder.current();
             var commit = CommitQueue.ofThread(call);
-            Executor later = begun instanceof CompletionStage<?> ? threads : Runnable::run;
+            if (begun instanceof CompletionStage<?> stage) {
+                var published = stage.thenCompose(value -> {
+                    var publish = call.prepare(known, value);
+                    return commit.defer(publish)
+                            ? CompletableFuture.completedFuture(value)
+                            : CompletableFuture.runAsync(publish, threads).thenApply(done -> value);
+                });
+                return end.returned(published, stage);
+            }
             return end.follow(begun, Runnable::run, (value, failure) -> {
                 if (failure == null) {
-                    commit.add(call.prepare(known, value), later);
+                    commit.add(call.prepare(known, value));
                 }
             });
         }

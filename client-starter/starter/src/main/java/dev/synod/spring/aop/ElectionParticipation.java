@@ -209,7 +209,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     @Override
     public void leave(Lease lease, WorkResult result) {
-        running.end();
+        if (result.skipped().isPresent()) {
+            running.refuse(); // the lead was lost before the method began
+        } else {
+            running.end();
+        }
     }
 
     @Override

@@ -108,11 +108,16 @@ record LeaseInvocation(
 
     /** Ends the lease with the caller's transaction, if there is one: what was done is visible to others only then. */
     private void leave(Lease lease, WorkResult result) {
-        if (TransactionEnd.isPending()) {
+        if (TransactionEnd.isPending() && !isReportedAtOnce(result)) {
             TransactionEnd.afterCompletion(status -> source.leave(lease, result.after(status)));
         } else {
             source.leave(lease, result);
         }
+    }
+
+    /** A skipped run has nothing to commit, and the caller of {@code Jobs.runNow} must hear of it. */
+    private boolean isReportedAtOnce(WorkResult result) {
+        return source.recordsSkipped() && result.skipped().isPresent();
     }
 
     /**
@@ -182,7 +187,9 @@ record LeaseInvocation(
 
     /** Ends the lease now, or with the transaction that the caller had. */
     void leave(Lease lease, WorkResult result, CompletableFuture<TransactionEnd.Status> transaction) {
-        if (transaction.isDone()) {
+        if (isReportedAtOnce(result)) {
+            source.leave(lease, result);
+        } else if (transaction.isDone()) {
             source.leave(lease, result.after(transaction.join()));
         } else {
             var unused = transaction

@@ -23,7 +23,7 @@ final class ReactorEvents {
             return results.flux(publisher).concatMap(value -> {
                 var publish = call.prepare(known, value);
                 var told = transaction.isPending()
-                        ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish, Runnable::run))
+                        ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish))
                         : ReactiveTransactionEnd.afterCommit(uncancellable(publish, context));
                 return told.thenReturn(value);
             });

@@ -3,7 +3,6 @@ package dev.synod.spring.transaction;
 import dev.synod.client.SynodException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /** Tasks that belong to the transaction of one thread, but come from other threads, and perhaps after its end. */
 public final class CommitQueue implements Runnable {
@@ -29,18 +28,23 @@ public final class CommitQueue implements Runnable {
         return queue;
     }
 
-    /** Runs the task after the commit: in the transaction's thread, or by the executor if the commit is over. */
-    public void add(Runnable task, Executor executor) {
-        synchronized (this) {
-            if (isPending) {
-                waiting.add(task);
-                return;
-            }
-            if (!isCommitted) {
-                return;
-            }
+    /**
+     * Leaves the task to the transaction's thread, which runs it after the commit, or drops it.
+     *
+     * @return false if the commit is over: then the caller must run the task
+     */
+    public synchronized boolean defer(Runnable task) {
+        if (isPending) {
+            waiting.add(task);
         }
-        executor.execute(task);
+        return !isCommitted;
+    }
+
+    /** As {@link #defer}, but runs the task now if the commit is over. */
+    public void add(Runnable task) {
+        if (!defer(task)) {
+            task.run();
+        }
     }
 
     /** Called in the transaction's thread, after the commit. */

@@ -62,7 +62,7 @@ public final class TransactionEnd {
      */
     public static void whenCommitted(Runnable check, Runnable report) {
         if (isPending()) {
-            CommitWatch.register(check, report);
+            TransactionTasks.current().whenCommitted(check, report);
             check.run();
         } else {
             report.run();
@@ -95,7 +95,8 @@ public final class TransactionEnd {
 
     /**
      * Runs the task after the transaction and its listeners, however it ended. Runs it now, with COMMITTED, if none is
-     * pending. The task must not wait for anything that the caller of the transaction does later.
+     * pending. The status is also ROLLED_BACK after a rollback to a savepoint from before this call. The task must not
+     * wait for anything that the caller of the transaction does later.
      */
     public static void afterCompletion(Consumer<Status> task) {
         if (isPending()) {

@@ -2,6 +2,7 @@ package dev.synod.spring.transaction;
 
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,14 +25,18 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     private final List<Runnable> afterCommit = new ArrayList<>();
     private final List<Consumer<Status>> afterCompletion = new ArrayList<>();
 
-    /** How many tasks there were at each savepoint. */
-    private final IdentityHashMap<Object, Integer> savepoints = new IdentityHashMap<>();
+    /** The indexes in {@link #afterCompletion} whose work was rolled back to a savepoint. */
+    private final BitSet undone = new BitSet();
+
+    private final IdentityHashMap<Object, TaskCounts> savepoints = new IdentityHashMap<>();
 
     private boolean isCommitted;
     private boolean hasLast;
     private @Nullable RuntimeException failure;
 
     private TransactionTasks() {}
+
+    private record TaskCounts(int afterCommit, int afterCompletion) {}
 
     /** False in the listeners' {@code afterCompletion}, too: the transaction is over then. */
     static boolean isPending() {
@@ -63,6 +68,24 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
         afterCompletion.add(task);
     }
 
+    /** The report is no task after the commit: those are dropped if an earlier one cannot reach Synod. */
+    void whenCommitted(Runnable check, Runnable report) {
+        int index = afterCompletion.size();
+        afterCompletion(status -> {
+            if (status == Status.COMMITTED) {
+                report.run();
+            }
+        });
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                if (!undone.get(index)) {
+                    check.run();
+                }
+            }
+        });
+    }
+
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE;
@@ -70,16 +93,17 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     @Override
     public void savepoint(Object savepoint) {
-        savepoints.put(savepoint, afterCommit.size());
+        savepoints.put(savepoint, new TaskCounts(afterCommit.size(), afterCompletion.size()));
     }
 
-    /** Forgets the tasks since that savepoint. A savepoint that is not known is older than all of them. */
+    /** Undoes the work since that savepoint. A savepoint that is not known is older than all tasks. */
     @Override
     public void savepointRollback(Object savepoint) {
-        int before = savepoints.getOrDefault(savepoint, 0);
-        if (before < afterCommit.size()) {
-            afterCommit.subList(before, afterCommit.size()).clear();
+        var before = savepoints.getOrDefault(savepoint, new TaskCounts(0, 0));
+        if (before.afterCommit() < afterCommit.size()) {
+            afterCommit.subList(before.afterCommit(), afterCommit.size()).clear();
         }
+        undone.set(before.afterCompletion(), afterCompletion.size());
     }
 
     /** Listeners of equal order are called in the order in which they were registered, so the last comes late. */
@@ -122,9 +146,9 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     private void end(int status) {
         var ended = Status.of(status);
-        for (var task : afterCompletion) {
+        for (int i = 0; i < afterCompletion.size(); i++) {
             try {
-                task.accept(ended);
+                afterCompletion.get(i).accept(undone.get(i) ? Status.ROLLED_BACK : ended);
             } catch (RuntimeException e) {
                 LOG.error("after a transaction, a lease could not be ended: {}", e.getMessage(), e);
             }

@@ -79,8 +79,8 @@ class TransactionEndTest {
                     Runnable refused = () -> {
                         throw new IllegalArgumentException("too large");
                     };
-                    queue.add(refused, Runnable::run);
-                    queue.add(() -> story.add("event"), Runnable::run);
+                    queue.add(refused);
+                    queue.add(() -> story.add("event"));
                 }))
                 .hasMessage("too large");
 
