@@ -13,6 +13,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * What waits for the end of one transaction. It is the first of the transaction's listeners, and has a second one that
@@ -21,6 +22,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class TransactionTasks implements TransactionSynchronization, PriorityOrdered {
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
+
+    private static final boolean HAS_JDBC = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.ConnectionHolder", TransactionTasks.class.getClassLoader());
 
     private final List<Runnable> afterCommit = new ArrayList<>();
     private final List<Consumer<Status>> afterCompletion = new ArrayList<>();
@@ -80,6 +84,7 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
             @Override
             public void beforeCommit(boolean readOnly) {
                 if (!undone.get(index)) {
+                    requireCommittable(readOnly);
                     check.run();
                 }
             }
@@ -104,6 +109,19 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
             afterCommit.subList(before.afterCommit(), afterCommit.size()).clear();
         }
         undone.set(before.afterCompletion(), afterCompletion.size());
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        if (!afterCommit.isEmpty()) {
+            requireCommittable(readOnly);
+        }
+    }
+
+    private static void requireCommittable(boolean readOnly) {
+        if (HAS_JDBC && !readOnly) {
+            JdbcTransactions.requireCommittable();
+        }
     }
 
     /** Listeners of equal order are called in the order in which they were registered, so the last comes late. */
