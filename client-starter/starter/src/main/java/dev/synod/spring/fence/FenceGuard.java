@@ -1,5 +1,6 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.ListenerPhase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -65,8 +66,7 @@ public final class FenceGuard {
             connection.setAutoCommit(true);
             try {
                 var row = new GuardRow(connection, name, fencingToken);
-                var seen = row.look();
-                if (seen.isEmpty() || seen.getAsLong() < fencingToken) {
+                if (!isStored(row, fencingToken)) {
                     raise(connection, row);
                 }
             } finally {
@@ -74,6 +74,14 @@ public final class FenceGuard {
             }
         } catch (SQLException failed) {
             throw notUpdated(name, failed);
+        }
+    }
+
+    private static boolean isStored(GuardRow row, long fencingToken) {
+        try {
+            return row.look().orElse(0) == fencingToken;
+        } catch (ConcurrencyFailureException notSerializable) {
+            return false;
         }
     }
 
@@ -86,8 +94,11 @@ public final class FenceGuard {
         connection.setAutoCommit(false);
         for (int attempt = 1; ; attempt++) {
             try {
+                if (attempt > 1) {
+                    row.avoidConflicts();
+                }
                 row.raise();
-                connection.commit();
+                row.commit();
                 return;
             } catch (ConcurrencyFailureException failed) {
                 connection.rollback();
@@ -115,7 +126,8 @@ public final class FenceGuard {
     /**
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
      * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if
-     * this is called when the commit has begun: Spring makes no later check then, so this one locks the row.
+     * this is called when the commit has begun, or beside a transaction of another database. Spring may make no later
+     * check then, so this one locks the row.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
@@ -140,7 +152,9 @@ public final class FenceGuard {
             }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (ListenerPhase.hasCommitBegun()) {
+            if (JdbcTransactions.areSeveral()) {
+                lastCheck.beforeCommit(row.isReadOnly());
+            } else if (ListenerPhase.hasCommitBegun()) {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });

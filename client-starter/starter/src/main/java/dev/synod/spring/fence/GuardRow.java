@@ -10,6 +10,7 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -22,6 +23,8 @@ final class GuardRow {
 
     /** MariaDB's error code for a row that has changed since the transaction's snapshot. */
     private static final int RECORD_HAS_CHANGED = 1020;
+
+    private static final String READ_ONLY_TRANSACTION = "25006";
 
     private final Connection connection;
     private final String name;
@@ -44,6 +47,22 @@ final class GuardRow {
         } finally {
             warning.cancel();
         }
+    }
+
+    /** Call this first in a transaction. With SERIALIZABLE, PostgreSQL also sees conflicts with other rows. */
+    void avoidConflicts() {
+        inDatabase(() -> {
+            if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+                try (var statement = connection.createStatement()) {
+                    statement.execute("set transaction isolation level read committed");
+                }
+            }
+        });
+    }
+
+    /** @throws ConcurrencyFailureException if the database finds a conflict only now */
+    void commit() {
+        inDatabase(connection::commit);
     }
 
     private void store() throws SQLException {
@@ -161,6 +180,13 @@ final class GuardRow {
                             + " dev/synod/spring/fence/schema-*.sql",
                     failed);
         }
+        if (READ_ONLY_TRANSACTION.equals(failed.getSQLState())) {
+            return new InvalidDataAccessApiUsageException(
+                    "the guard row of " + name + " cannot be updated or locked in a read-only transaction, and a"
+                            + " replica may have an old token. Remove readOnly from the transaction, and use the"
+                            + " primary database",
+                    failed);
+        }
         if (failed.getErrorCode() == RECORD_HAS_CHANGED) {
             return new CannotAcquireLockException("the guard row of " + name + " has changed", failed);
         }
@@ -181,6 +207,14 @@ final class GuardRow {
         var isolation = new AtomicInteger();
         inDatabase(() -> isolation.set(connection.getTransactionIsolation()));
         return isolation.get();
+    }
+
+    boolean isReadOnly() {
+        try {
+            return connection.isReadOnly();
+        } catch (SQLException failed) {
+            throw translated(failed);
+        }
     }
 
     private interface Access {

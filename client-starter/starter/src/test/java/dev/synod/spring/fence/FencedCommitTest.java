@@ -11,9 +11,12 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.PostPersist;
 import jakarta.persistence.Transient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +25,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -111,6 +115,64 @@ class FencedCommitTest {
 
             assertThat(locked).containsExactly(false);
         });
+    }
+
+    /** Spring gives the last check to the other transaction, which makes none. */
+    @Test
+    void aMethodThatJoinsAcrossATransactionOfAnotherDatabaseLocksItsRow() {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        other.setReadOnly(true);
+        postgres.run(application -> {
+            commit(application, () -> {
+                other.executeWithoutResult(status -> ledger(application).joining(() -> {}));
+                noteLock();
+            });
+            application.getBean(TransactionTemplate.class).setReadOnly(true);
+            commit(application, () -> other.executeWithoutResult(each -> ledger(application).joining(this::noteLock)));
+
+            assertThat(locked).containsExactly(true, false);
+        });
+    }
+
+    @Test
+    void aQueryOfAnotherDatabaseLocksNoRow() {
+        postgres.run(application -> {
+            commit(application, () -> {
+                noteLock();
+                ledger(application).joining(this::noteLock);
+            });
+
+            assertThat(locked).containsExactly(false, false);
+        });
+    }
+
+    @Test
+    void aNewTokenInAReadOnlyTransactionNamesTheRemedy() {
+        postgres.run(application -> {
+            application.getBean(TransactionTemplate.class).setReadOnly(true);
+
+            assertThatThrownBy(() -> transact(application, () -> ledger(application).joining(() -> {})))
+                    .hasMessageContaining("Remove readOnly");
+        });
+    }
+
+    /** PostgreSQL scans a small table, and then counts all of it as read. */
+    @Test
+    void holdersOfDifferentLocksStoreTheirTokensWithASerializablePool() {
+        postgres.withPropertyValues(
+                        "spring.datasource.hikari.transaction-isolation=TRANSACTION_SERIALIZABLE",
+                        "spring.datasource.hikari.connection-init-sql="
+                                + "set enable_indexscan = off; set enable_bitmapscan = off")
+                .run(application -> {
+                    var guard = application.getBean(FenceGuard.class);
+                    var holders = IntStream.range(0, 6)
+                            .mapToObj(holder -> CompletableFuture.runAsync(
+                                    () -> IntStream.range(1, 60).forEach(token -> guard.raise(name + holder, token)),
+                                    task -> new Thread(task).start()))
+                            .toArray(CompletableFuture<?>[]::new);
+
+                    assertThat(CompletableFuture.allOf(holders)).succeedsWithin(Duration.ofMinutes(1));
+                });
     }
 
     @Test
