@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,6 +30,11 @@ public interface CausalCursor {
      * @throws DeliveryException if the work failed; the cursor has not moved
      */
     void move(Reader reader, long sequence, Runnable work);
+
+    /** The same for work that calls this method, whose annotations may ask for a certain kind of transaction. */
+    default void move(Reader reader, long sequence, Method listener, Runnable work) {
+        move(reader, sequence, work);
+    }
 
     /** Whether {@link #move} runs the work in a transaction. If so, a fenced listener stores its token before that. */
     default boolean isTransactional() {

@@ -5,8 +5,10 @@ import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.fence.RowWaitWarning;
 import dev.synod.spring.listener.CausalCursor.Reader;
+import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +28,8 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -37,12 +41,10 @@ final class JdbcCursor implements CausalCursor {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
 
-    /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
-    private static final String EARLIER_STATEMENT_FAILED = "25P02";
-
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
-    private final TransactionTemplate together;
+    private final PlatformTransactionManager transactions;
+    private final TransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
     private final TransactionTemplate alone;
     private final Events events;
 
@@ -59,7 +61,7 @@ final class JdbcCursor implements CausalCursor {
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
         jdbc = new JdbcTemplate(this.dataSource);
-        together = new TransactionTemplate(transactions);
+        this.transactions = transactions;
         alone = new TransactionTemplate(transactions);
         alone.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     }
@@ -145,6 +147,21 @@ final class JdbcCursor implements CausalCursor {
 
     @Override
     public void move(Reader reader, long sequence, Runnable work) {
+        moveIn(new TransactionTemplate(transactions), reader, sequence, work);
+    }
+
+    /** The method joins the cursor's transaction, so Spring would ignore its isolation. */
+    @Override
+    public void move(Reader reader, long sequence, Method listener, Runnable work) {
+        var together = new TransactionTemplate(transactions);
+        var wanted = annotations.getTransactionAttribute(listener, listener.getDeclaringClass());
+        if (wanted != null) {
+            together.setIsolationLevel(wanted.getIsolationLevel());
+        }
+        moveIn(together, reader, sequence, work);
+    }
+
+    private void moveIn(TransactionTemplate together, Reader reader, long sequence, Runnable work) {
         var end = new AtomicReference<@Nullable Status>();
         try {
             together.executeWithoutResult(status -> {
@@ -182,7 +199,7 @@ final class JdbcCursor implements CausalCursor {
     private static boolean isOfWork(RuntimeException failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException ofDatabase) {
-                return EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
+                return JdbcTransactions.EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
             }
         }
         return !(failed instanceof StaleReaderException || failed instanceof CursorChangedException);

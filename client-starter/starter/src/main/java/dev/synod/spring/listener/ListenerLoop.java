@@ -161,7 +161,7 @@ final class ListenerLoop {
             raiseFence(event);
         }
         try {
-            dependencies.cursor().move(reader, event.sequence(), () -> call(event));
+            dependencies.cursor().move(reader, event.sequence(), listener.method().declared(), () -> call(event));
         } catch (DeliveryException failed) {
             if (!lead.isValid() || !failures.isEnough(event)) {
                 throw failed;

@@ -128,6 +128,11 @@ final class ListenerMethod {
         }
     }
 
+    /** The method in the bean's own class, which has the annotations. */
+    Method declared() {
+        return declared;
+    }
+
     private @Nullable Object[] arguments(Event event, Leadership lead) {
         return arguments.stream().map(argument -> argument.of(event, lead)).toArray();
     }

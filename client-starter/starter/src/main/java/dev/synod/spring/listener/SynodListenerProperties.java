@@ -13,7 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     publishing thread.
  * @param retryDelay Delay before a failed event is delivered again. It doubles after each further failure.
  * @param longestRetryDelay Longest delay between two deliveries of a failed event.
- * @param skipAfter Number of failures after which an event is skipped, or 0 to retry forever.
+ * @param skipAfter Number of failures after which an event is skipped, or 0 to retry forever. Each exception of the
+ *     method counts, also if a database or a service is down.
  */
 @ConfigurationProperties("synod.client.listener")
 public record SynodListenerProperties(

@@ -1,12 +1,14 @@
 package dev.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
 import dev.synod.client.MachineTimers;
 import dev.synod.spring.CausalListener.From;
@@ -29,12 +31,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Does a fenced listener whose cursor is in PostgreSQL leave its guard row unlocked while it works? */
@@ -64,6 +69,10 @@ class FencedListenerTest {
         @Fenced("#{#order}")
         @DistributedLock(name = "orders")
         public void locked(String order) {}
+
+        @Fenced
+        @Transactional(isolation = Isolation.SERIALIZABLE)
+        public void serializable(String order) {}
     }
 
     @BeforeEach
@@ -119,6 +128,20 @@ class FencedListenerTest {
         });
 
         assertThat(isDelivered).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"plain, read committed", "serializable, serializable"})
+    void theTransactionHasTheIsolationOfTheMethod(String method, String isolation) {
+        var seen = new CompletableFuture<String>();
+        Deliveries asking = (reader, event, call) -> {
+            call.run();
+            seen.complete(jdbc.queryForObject("show transaction_isolation", String.class));
+        };
+
+        application.run(context -> await(read(listener(context.getBean(Orders.class), method), 7, asking)));
+
+        assertThat(seen).isCompletedWithValue(isolation);
     }
 
     private static void await(CompletableFuture<?> step) {
