@@ -325,6 +325,16 @@ class PrintedAnswersTest {
         assertThat(instance.run(command.split(" ")).said()).contains("following").doesNotContain("does not see");
     }
 
+    @Test
+    void aRemovalSucceedsAlthoughTheOtherMembersCannotBeShown() {
+        instance.answers("DELETE /", "{}").answers("GET /", "503 {\"type\":\"urn:synod:error:no-quorum\"}");
+
+        var run = instance.run("members", "remove", "2");
+
+        assertThat(run.said()).startsWith("Node 2 is removed.");
+        assertThat(run.exitCode()).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({"403, forbidden, 77", "503, no-quorum, 69"})
     void snapshotTellsARefusalFromAFailure(int status, String problem, int exitCode, @TempDir Path backups) {

@@ -130,9 +130,13 @@ public final class MembersCommand extends PrintingCommand {
 
         @Override
         public Integer call() throws IOException {
-            var instance = instance();
-            var removed = instance.delete(PATH + "/" + id, WITHIN);
-            return showWithNote(removed.ok() ? instance.get(PATH, WITHIN) : removed, this);
+            instance().delete(PATH + "/" + id, WITHIN).orRefuse();
+            var rest = readForHint(PATH).filter(HttpReply::ok);
+            if (rest.isPresent()) {
+                return showWithNote(rest.get(), this);
+            }
+            out().println("Node " + id + " is removed. synod members shows the others.");
+            return 0;
         }
     }
 }
