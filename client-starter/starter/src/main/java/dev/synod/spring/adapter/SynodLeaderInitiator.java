@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -25,7 +26,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
  * <p>The process is a candidate from the moment the application is ready until this bean stops. Granted and revoked
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when
  * they have started. Until then they work without the lead, and only the fencing token of {@link #leadership} protects
- * the data.
+ * the data. If a listener yields or stops, this process hands the lead over when all listeners have got the event.
  *
  * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
  * before it hands the lead over. A yield or a call of {@link #stop()} does not wait: running calls lose the lead, and
@@ -39,13 +40,17 @@ public final class SynodLeaderInitiator
     private final ApplicationEventPublisher events;
     private final Context context = new Standing();
     private final AtomicBoolean running = new AtomicBoolean();
-    private final AtomicInteger yielding = new AtomicInteger();
+    private final AtomicInteger leaving = new AtomicInteger();
     private volatile boolean isReady;
     private volatile Optional<BeanFactory> beans = Optional.empty();
 
     /** Read without a lock, so that {@code isLeader} does not wait for a running listener. */
     private volatile Optional<Elections.Candidacy> candidacy = Optional.empty();
 
+    /** Whether a listener of the event that is being published has asked for a yield or a stop. */
+    private volatile boolean mustLeave;
+
+    private boolean isPublishing;
     private Optional<Leadership> told = Optional.empty();
 
     public SynodLeaderInitiator(Elections elections, String role, ApplicationEventPublisher events) {
@@ -64,23 +69,13 @@ public final class SynodLeaderInitiator
         /** False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. */
         @Override
         public boolean isLeader() {
-            return running.get() && yielding.get() == 0 && leadership().isPresent();
+            return running.get() && leaving.get() == 0 && !mustLeave && leadership().isPresent();
         }
 
         /** Hands the lead to another candidate, if there is one. This process goes to the end of the queue. */
         @Override
         public void yield() {
-            yielding.incrementAndGet();
-            try {
-                revoked();
-                withdraw();
-                revokedIfOver();
-            } finally {
-                yielding.decrementAndGet();
-            }
-            if (running.get()) {
-                candidacy.ifPresent(Elections.Candidacy::standAgain);
-            }
+            leave();
         }
 
         @Override
@@ -139,7 +134,7 @@ public final class SynodLeaderInitiator
     private synchronized void tellGranted(Leadership lead) {
         if (running.get() && lead.isValid()) {
             told = Optional.of(lead);
-            events.publishEvent(new OnGrantedEvent(this, context, role));
+            publish(new OnGrantedEvent(this, context, role));
         }
     }
 
@@ -157,17 +152,61 @@ public final class SynodLeaderInitiator
     }
 
     private synchronized void revoked() {
-        if (told.isPresent()) {
+        if (told.isPresent() && !isPublishing) {
             told = Optional.empty();
-            events.publishEvent(new OnRevokedEvent(this, context, role));
+            publish(new OnRevokedEvent(this, context, role));
+        }
+    }
+
+    /** Ends the lead afterwards if a listener asks for it: later listeners may still start endpoints. */
+    private synchronized void publish(ApplicationEvent event) {
+        isPublishing = true;
+        try {
+            events.publishEvent(event);
+        } finally {
+            isPublishing = false;
+            if (mustLeave) {
+                leave();
+            } else if (!running.get()) {
+                revoked();
+            }
+        }
+    }
+
+    /** Revokes the lead and hands it over. Enters the election again, unless this bean has stopped. */
+    private void leave() {
+        leaving.incrementAndGet();
+        try {
+            if (!deferIfInListener()) {
+                revokeAndWithdraw();
+            }
+        } finally {
+            leaving.decrementAndGet();
+            if (running.get()) {
+                candidacy.ifPresent(Elections.Candidacy::standAgain);
+            }
+        }
+    }
+
+    /** Other threads wait here until the publication has ended. */
+    private synchronized boolean deferIfInListener() {
+        mustLeave = isPublishing;
+        return isPublishing;
+    }
+
+    private void revokeAndWithdraw() {
+        try {
+            revoked();
+        } finally {
+            withdraw(); // also if a listener failed: otherwise no process would work
+            revokedIfOver();
         }
     }
 
     @Override
     public void stop() {
         if (running.compareAndSet(true, false)) {
-            revoked();
-            withdraw();
+            leave();
         }
     }
 

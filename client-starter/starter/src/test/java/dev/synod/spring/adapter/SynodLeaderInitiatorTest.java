@@ -13,6 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
@@ -23,6 +25,7 @@ class SynodLeaderInitiatorTest {
     private final Lead lead = new Lead();
     private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(Stood::new, "reports", this::hear);
     private Runnable whileGranted = () -> {};
+    private Runnable whileRevoked = () -> {};
     private Runnable whileWithdrawing = () -> {};
     private Consumer<Leadership> grants = granted -> {};
     private boolean stands = true;
@@ -34,6 +37,7 @@ class SynodLeaderInitiatorTest {
             whileGranted.run();
             heard.add("granted");
         } else {
+            whileRevoked.run();
             heard.add("revoked");
         }
     }
@@ -141,6 +145,47 @@ class SynodLeaderInitiatorTest {
         context.yield();
 
         assertThat(heard).containsExactly("granted", "revoked", "granted", "revoked");
+    }
+
+    /** Later listeners would start endpoints after the revoked event, and nobody would stop them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"yield", "stop"})
+    void aListenerEndsTheLeadAfterTheGrantIsPublished(String how) {
+        whileWithdrawing = () -> heard.add("withdrawn");
+        whileGranted = () -> {
+            end(how);
+            assertThat(context.isLeader()).isFalse();
+        };
+
+        initiator.start();
+        initiator.stand();
+
+        assertThat(heard).containsExactly("granted", "revoked", "withdrawn");
+        assertThat(stands).isEqualTo(how.equals("yield"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yield", "stop"})
+    void theLeadIsHandedOverAlthoughAListenerFails(String how) {
+        whileWithdrawing = () -> heard.add("withdrawn");
+        whileRevoked = () -> {
+            throw new IllegalStateException("cannot stop");
+        };
+        initiator.start();
+        initiator.stand();
+
+        assertThatThrownBy(() -> end(how)).hasMessage("cannot stop");
+
+        assertThat(heard).containsExactly("granted", "withdrawn");
+        assertThat(stands).isEqualTo(how.equals("yield"));
+    }
+
+    private void end(String how) {
+        if (how.equals("yield")) {
+            context.yield();
+        } else {
+            initiator.stop();
+        }
     }
 
     private void workWhileItLeads() throws InterruptedException {
