@@ -53,6 +53,9 @@ public final class SynodLeaderInitiator
     private boolean isPublishing;
     private Optional<Leadership> told = Optional.empty();
 
+    /** A lead that was granted while this bean was not running. */
+    private Optional<Leadership> missed = Optional.empty();
+
     public SynodLeaderInitiator(Elections elections, String role, ApplicationEventPublisher events) {
         this.elections = elections;
         this.role = role;
@@ -97,10 +100,29 @@ public final class SynodLeaderInitiator
     /** Does not enter the election the first time, since the application is not ready yet. */
     @Override
     public void start() {
-        running.set(true);
+        if (!running.get()) {
+            beginRunning().ifPresent(this::grantAgain);
+        }
         if (isReady) {
             stand();
         }
+    }
+
+    /** Returns the lead that was granted before. */
+    private synchronized Optional<Leadership> beginRunning() {
+        running.set(true);
+        var early = missed.filter(Leadership::isValid);
+        missed = Optional.empty();
+        return early;
+    }
+
+    /** In the candidacy's thread: a listener that works while it leads would block the application's start. */
+    private void grantAgain(Leadership early) {
+        candidacy.ifPresent(mine -> mine.onGranted(lead -> {
+            if (lead.fencingToken() == early.fencingToken() && early.isValid()) {
+                granted(lead);
+            }
+        }));
     }
 
     @Override
@@ -132,7 +154,9 @@ public final class SynodLeaderInitiator
     }
 
     private synchronized void tellGranted(Leadership lead) {
-        if (running.get() && lead.isValid()) {
+        if (!running.get()) {
+            missed = Optional.of(lead);
+        } else if (lead.isValid()) {
             told = Optional.of(lead);
             publish(new OnGrantedEvent(this, context, role));
         }

@@ -180,6 +180,18 @@ class SynodLeaderInitiatorTest {
         assertThat(stands).isEqualTo(how.equals("yield"));
     }
 
+    @Test
+    void aLeadThatIsGrantedBeforeTheStartIsToldOnceAtTheStart() {
+        initiator.stand();
+        assertThat(heard).isEmpty();
+
+        initiator.start();
+        initiator.start();
+        lead.lose();
+
+        assertThat(heard).containsExactly("granted", "revoked");
+    }
+
     private void end(String how) {
         if (how.equals("yield")) {
             context.yield();
