@@ -3,10 +3,12 @@ package dev.synod.spring.adapter;
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.spring.aop.ElectionParticipation;
+import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
@@ -21,7 +23,8 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 
 /**
  * Connects an election with Spring Integration: it publishes {@link OnGrantedEvent} and {@link OnRevokedEvent}, which
- * start and stop endpoints with a role. Define one bean for each role; the role is also the election's name.
+ * start and stop endpoints with a role. Define one bean for each role; the role is also the election's name. A
+ * role that is not a valid name in Synod gets a digest, as {@link KeyNames} says.
  *
  * <p>The process is a candidate from the moment the application is ready until this bean stops. Granted and revoked
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when
@@ -35,8 +38,12 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 public final class SynodLeaderInitiator
         implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {
 
+    /** {@link KeyNames} changes a few valid names too, such as those that end with a dash. */
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
+
     private final Elections elections;
     private final String role;
+    private final String election;
     private final ApplicationEventPublisher events;
     private final Context context = new Standing();
     private final AtomicBoolean running = new AtomicBoolean();
@@ -59,6 +66,7 @@ public final class SynodLeaderInitiator
     public SynodLeaderInitiator(Elections elections, String role, ApplicationEventPublisher events) {
         this.elections = elections;
         this.role = role;
+        election = NAME.matcher(role).matches() ? role : KeyNames.of(role);
         this.events = events;
     }
 
@@ -140,7 +148,7 @@ public final class SynodLeaderInitiator
             before.get().standAgain();
             return;
         }
-        var mine = elections.stand(role);
+        var mine = elections.stand(election);
         candidacy = Optional.of(mine);
         mine.onGranted(this::granted);
     }
@@ -254,7 +262,7 @@ public final class SynodLeaderInitiator
         return beans.stream()
                 .flatMap(factory -> factory.getBeanProvider(SynodAdvisors.class).stream())
                 .flatMap(advisors -> advisors.elections().all().stream())
-                .filter(election -> election.name().equals(role));
+                .filter(methods -> methods.name().equals(election));
     }
 
     @Override

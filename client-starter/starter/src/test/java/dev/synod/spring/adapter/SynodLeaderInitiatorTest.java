@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
@@ -190,6 +191,21 @@ class SynodLeaderInitiatorTest {
         lead.lose();
 
         assertThat(heard).containsExactly("granted", "revoked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"file pollers, filesha256-[0-9a-f]{64}", "files, files", "files-, files-", "sha256-sums, sha256-sums"})
+    void onlyARoleThatIsNoValidNameGetsADigest(String role, String expected) {
+        Elections elections = election -> {
+            assertThat(election).matches(expected);
+            return new Stood(election);
+        };
+        var named = new SynodLeaderInitiator(elections, role, this::hear);
+
+        named.start();
+        named.stand();
+
+        assertThat(context.getRole()).isEqualTo(role);
     }
 
     private void end(String how) {
