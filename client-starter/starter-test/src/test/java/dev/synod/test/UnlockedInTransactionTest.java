@@ -25,12 +25,14 @@ class UnlockedInTransactionTest {
             new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
 
     private final SynodControl synod;
+    private final Bridged process;
     private final ThreadLocks threads;
     private final SynodLockProvider provider;
 
     UnlockedInTransactionTest(SynodControl synod) {
         this.synod = synod;
-        var locks = TransactionalLocks.of(Bridged.begin(synod).locks());
+        process = Bridged.begin(synod);
+        var locks = TransactionalLocks.of(process.locks());
         threads = new ThreadLocks(locks, synod.timers(), synod.executor());
         provider = new SynodLockProvider(locks, synod.timers(), synod.executor(), "shedlock.");
     }
@@ -66,5 +68,21 @@ class UnlockedInTransactionTest {
 
             assertThat(provider.held()).isZero();
         });
+    }
+
+    @Test
+    void aLockWithAShortestTimeIsKeptUntilALateCommit() {
+        var second = Duration.ofSeconds(1);
+        var configuration = new LockConfiguration(Instant.now(), "cleanup", Bridged.MINUTE, second);
+        transaction.executeWithoutResult(status -> {
+            provider.lock(configuration).orElseThrow().unlock();
+
+            synod.advance(Bridged.MINUTE.plus(second));
+
+            assertThat(process.isFree("shedlock.cleanup")).isFalse();
+        });
+
+        synod.advance(second);
+        assertThat(process.isFree("shedlock.cleanup")).isTrue();
     }
 }

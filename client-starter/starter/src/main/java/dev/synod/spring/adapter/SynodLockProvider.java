@@ -6,6 +6,7 @@ import dev.synod.client.Timers;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -101,6 +102,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
             pending.add(hold);
             end();
             if (!rest().isZero() && hold.isValid()) {
+                hold.limit(ChronoUnit.FOREVER.getDuration()); // the commit may come after lockAtMostFor
                 TransactionEnd.afterCompletion(status -> timing.timers()
                         .after(rest(), () -> timing.executor().execute(hold::giveBack)));
             } else if (!hold.giveBack()) {
