@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.adapter.SynodLockProvider;
+import dev.synod.spring.aop.CurrentLease;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor.TaskResult;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor.TaskWithResult;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -131,6 +136,7 @@ class ShedLockTest {
         synod.advance(SECOND);
 
         assertThat(lock.extend(SECOND, Duration.ZERO)).isEmpty();
+        lock.unlock();
     }
 
     /** ShedLock#8, #231: short tasks ran on every node one after the other, and so did nodes with different clocks. */
@@ -221,5 +227,55 @@ class ShedLockTest {
         synod.advance(SECOND);
 
         assertThat(provider.held()).isZero();
+    }
+
+    @Test
+    void aLockThatExpiresWithoutAnUnlockIsForgotten() {
+        var lock = locked(SECOND, Duration.ZERO);
+
+        synod.advance(SECOND);
+
+        assertThat(provider).extracting("working", InstanceOfAssertFactories.COLLECTION).isEmpty();
+        lock.unlock();
+    }
+
+    /** Without a lease, its requests would carry no token, and no fence could reject them. */
+    @Test
+    void aTaskKeepsItsStaleLeaseIfAKeepAliveFails() {
+        var before = CurrentLease.current();
+        var scheduler = new ScheduledThreadPoolExecutor(1);
+        Runnable task = () -> {
+            var lease = CurrentLease.current().orElseThrow();
+            synod.expireSession();
+            synod.advance(Bridged.TTL);
+            CompletableFuture.runAsync(scheduler.getQueue().element()).join(); // the extension, before it is due
+            assertThat(lease.isValid()).isFalse();
+            assertThat(CurrentLease.current()).containsSame(lease);
+        };
+
+        try {
+            new DefaultLockingTaskExecutor(new KeepAliveLockProvider(provider, scheduler))
+                    .executeWithLock(task, cleanup(HALF_A_DAY, Duration.ZERO));
+        } finally {
+            scheduler.shutdownNow();
+        }
+
+        assertThat(CurrentLease.current()).isEqualTo(before);
+    }
+
+    @Test
+    void aTaskKeepsItsStaleLeaseIfItsOwnExtensionFails() throws Exception {
+        var before = CurrentLease.current();
+
+        run(SECOND, () -> {
+            var lease = CurrentLease.current().orElseThrow();
+            synod.advance(SECOND);
+            assertThatThrownBy(() -> LockExtender.extendActiveLock(SECOND, Duration.ZERO))
+                    .isInstanceOf(LockExtender.LockCanNotBeExtendedException.class);
+            assertThat(CurrentLease.current()).containsSame(lease);
+            return true;
+        });
+
+        assertThat(CurrentLease.current()).isEqualTo(before);
     }
 }

@@ -7,11 +7,11 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * {@code LockExtender} extends the time. If the work ends before {@code lockAtLeastFor}, the lock is released only
  * after that time, or earlier if the process stops or dies. A lock only prevents two runs at the same time: to have
  * each firing run by one process, use {@code @OncePerCluster}.
+ *
+ * <p>A lock is its thread's {@link CurrentLease} until it is unlocked, even if it is lost. So if you call {@link #lock}
+ * yourself, unlock it in any case, also after a failed extension.
  */
 public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLock {
 
@@ -36,8 +39,8 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     private final LimitedHold.Timing timing;
     private final LockNames names;
 
-    /** Locks under which work is running, each with the action for its end. */
-    private final Map<LimitedHold, Runnable> working = new ConcurrentHashMap<>();
+    /** Locks under which work is running, until they are unlocked or lost. */
+    private final Set<LimitedHold> working = ConcurrentHashMap.newKeySet();
 
     private final PendingHolds pending = new PendingHolds();
 
@@ -60,47 +63,56 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     }
 
     private SimpleLock begun(LimitedHold hold, LockConfiguration configuration) {
-        working.put(hold, CurrentLease.locked(hold));
-        return limited(hold, configuration);
-    }
-
-    private SimpleLock limited(LimitedHold hold, LockConfiguration configuration) {
+        working.add(hold);
+        hold.onLost(() -> working.remove(hold));
         hold.limit(configuration.getLockAtMostFor());
-        return new Kept(hold, configuration);
+        return new Kept(hold, configuration, CurrentLease.locked(hold));
     }
 
     /** Number of locks under which work is running or has yet to commit, without lost ones. */
     @Override
     public int held() {
-        return (int) working.keySet().stream().filter(LimitedHold::isValid).count() + pending.count();
+        return (int) working.stream().filter(LimitedHold::isValid).count() + pending.count();
     }
 
-    /** A lock that can be unlocked before it may be released. ShedLock ensures that it is unlocked once. */
-    private final class Kept extends AbstractSimpleLock {
+    /**
+     * A lock that can be unlocked before it may be released. Unlike ShedLock's {@code AbstractSimpleLock}, it can be
+     * unlocked after a failed extension. The work continues until then, and needs its stale token to be rejected.
+     */
+    private final class Kept implements SimpleLock {
 
         private final LimitedHold hold;
+        private final LockConfiguration configuration;
+        private final Runnable unlocked;
         private final long begun = timing.timers().nanos();
+        private volatile boolean isOver;
 
-        Kept(LimitedHold hold, LockConfiguration configuration) {
-            super(configuration);
+        Kept(LimitedHold hold, LockConfiguration configuration, Runnable unlocked) {
             this.hold = hold;
+            this.configuration = configuration;
+            this.unlocked = unlocked;
         }
 
-        private void end() {
-            Optional.ofNullable(working.remove(hold)).ifPresent(Runnable::run);
+        private void requireNotOver() {
+            if (isOver) {
+                throw new IllegalStateException("the lock " + hold.name() + " was already unlocked or extended");
+            }
         }
 
         /** What is left of {@code lockAtLeastFor}. */
         private Duration rest() {
-            var least = Timers.finite(lockConfiguration.getLockAtLeastFor());
+            var least = Timers.finite(configuration.getLockAtLeastFor());
             var rest = least.minusNanos(timing.timers().nanos() - begun);
             return rest.isNegative() ? Duration.ZERO : rest;
         }
 
         @Override
-        protected void doUnlock() {
+        public void unlock() {
+            requireNotOver();
+            isOver = true;
             pending.add(hold);
-            end();
+            working.remove(hold);
+            unlocked.run();
             if (!rest().isZero() && hold.isValid()) {
                 hold.limit(ChronoUnit.FOREVER.getDuration()); // the commit may come after lockAtMostFor
                 TransactionEnd.afterCompletion(status -> timing.timers()
@@ -115,13 +127,15 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         }
 
         @Override
-        protected Optional<SimpleLock> doExtend(LockConfiguration newConfiguration) {
-            if (hold.isValid()) {
-                return Optional.of(limited(hold, newConfiguration));
+        public Optional<SimpleLock> extend(Duration atMost, Duration atLeast) {
+            requireNotOver();
+            var extended = new LockConfiguration(ClockProvider.now(), configuration.getName(), atMost, atLeast);
+            hold.limit(atMost);
+            if (!hold.isValid()) {
+                return Optional.empty();
             }
-            // ShedLock does not unlock a lock that could not be extended.
-            end();
-            return Optional.empty();
+            isOver = true;
+            return Optional.of(new Kept(hold, extended, unlocked));
         }
     }
 }
