@@ -58,5 +58,12 @@ public final class SynodAdapterAutoConfiguration {
                 SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
             return new SynodLockProvider(advice.locks(), timers, threads.executor(), settings.shedLockPrefix());
         }
+
+        @Bean
+        SynodLockProviderSupplier synodLockProviderSupplier(
+                SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
+            return new SynodLockProviderSupplier(
+                    new SynodLockProvider(advice.locks(), timers, threads.executor(), settings.shedLockPrefix()));
+        }
     }
 }

@@ -44,7 +44,10 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
     private final PendingHolds pending = new PendingHolds();
 
-    /** Lock names are the prefix and ShedLock's name. Applications with the same prefix in one cluster share them. */
+    /**
+     * Lock names are the prefix and ShedLock's name. Applications with the same prefix in one cluster share them. A
+     * shutdown waits for the jobs only if this provider is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
+     */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix) {
         this.locks = locks;
         timing = new LimitedHold.Timing(timers, executor);
