@@ -51,6 +51,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     private volatile Optional<ActiveSession> active = Optional.empty();
     private volatile State state = State.CONNECTING;
     private CompletableFuture<ActiveSession> opened = new CompletableFuture<>();
+    private volatile CompletableFuture<Boolean> firstAnswer = CompletableFuture.completedFuture(true);
     private Optional<Timers.Timer> watch = Optional.empty();
     private boolean isStarted;
 
@@ -111,9 +112,10 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
 
     /** Begins to open the first session, unless that has begun. */
     private void openFirst() {
-        if (!isOpening) {
+        if (!isOpening && state != State.CLOSED) {
             isOpening = true;
             var wanted = opened;
+            firstAnswer = wanted.handle((session, closed) -> true);
             executor.execute(() -> open(wanted, FIRST_PAUSE));
         }
     }
@@ -158,6 +160,17 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     /** Returns the session, and waits for it at most {@code patience}. Opens it if {@link #start} has not yet. */
     ActiveSession require(Duration patience) {
         return living().orElseGet(() -> awaitNext(patience));
+    }
+
+    /** Waits until the first attempt to open a session has ended. The patience runs out once, for all callers. */
+    void awaitFirstAnswer() {
+        synchronized (lock) {
+            openFirst();
+        }
+        var answer = firstAnswer;
+        if (!answer.isDone()) {
+            timers.await(answer, settings.patience(), () -> answer.complete(true));
+        }
     }
 
     private ActiveSession awaitNext(Duration patience) {
@@ -229,6 +242,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session.id()));
         } catch (RuntimeException e) {
             lastFailure = describe(e);
+            firstAnswer.complete(true);
             LOG.debug("no session yet: {}", lastFailure);
             var longer = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
             timers.after(pause, () -> executor.execute(() -> open(wanted, longer)));

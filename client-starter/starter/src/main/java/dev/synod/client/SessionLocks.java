@@ -81,6 +81,9 @@ public final class SessionLocks implements Locks {
 
     private Optional<HeldLock> take(Wanted wanted, Duration wait) {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
+        if (keeper.living().isEmpty()) {
+            keeper.awaitFirstAnswer(); // or a short wait would fail at the start, although the cluster is healthy
+        }
         int had = depth.getAsInt();
         // Each depth has its own places: callers with fewer locks may wait for a hold in theirs.
         var queue = had == 0 ? wanted.name() : wanted.name() + " " + had;
