@@ -44,6 +44,7 @@ public class SynodLock implements Lock {
         return threads.mine(name).map(mine -> mine.hold);
     }
 
+    /** Waits for the lock. An interrupt does not end the wait, but sends the thread to the back of the queue. */
     @Override
     public final void lock() {
         untilLocked(Optional.empty());
