@@ -131,10 +131,7 @@ public final class CommandCodec {
                         .optional(token, (writer, present) -> writer.number(present.number()));
             case LeaveQueue(var lock, var hold, var attempt) ->
                 out.tag(LEAVE_QUEUE).text(lock.text()).text(hold.text()).bits(attempt.number());
-            case BreakLock(var lock, var token) -> {
-                out.tag(token.isEmpty() ? BREAK_LOCK : BREAK_LOCK_WITH_TOKEN).text(lock.text());
-                token.ifPresent(present -> out.number(present.number()));
-            }
+            case BreakLock breaking -> write(breaking, out);
             case LiftDelay(var lock, var since) -> out.tag(LIFT_DELAY).text(lock.text()).number(since.number());
             case EnterElection enter -> write(enter, out);
             case Withdraw(var election, var candidate) ->
@@ -267,6 +264,11 @@ public final class CommandCodec {
             case 1 -> Rewind.ALLOWED;
             default -> throw Reader.malformed("rewind must be 0 or 1, not " + kind);
         };
+    }
+
+    private static void write(BreakLock breaking, Writer out) {
+        out.tag(breaking.token().isEmpty() ? BREAK_LOCK : BREAK_LOCK_WITH_TOKEN).text(breaking.lock().text());
+        breaking.token().ifPresent(token -> out.number(token.number()));
     }
 
     private static void write(ClaimRun claim, Writer out) {
