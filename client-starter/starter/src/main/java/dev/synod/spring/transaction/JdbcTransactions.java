@@ -2,17 +2,21 @@ package dev.synod.spring.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
-import org.springframework.dao.DataAccessResourceFailureException;
+import javax.sql.DataSource;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The JDBC transactions of the current thread, also those of JPA. Needs Spring's JDBC on the class path. */
 public final class JdbcTransactions {
 
-    /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
-    public static final String EARLIER_STATEMENT_FAILED = "25P02";
+    /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} was never used. */
+    private static final String UNUSED = "Lazy Connection proxy";
 
     private JdbcTransactions() {}
 
@@ -21,56 +25,49 @@ public final class JdbcTransactions {
      * whichever the caller writes to, and does not say which one that is.
      */
     public static boolean areSeveral() {
-        return connections().size() > 1;
+        return holders().size() > 1;
     }
 
     /**
-     * After a failed statement, PostgreSQL answers a commit with a rollback, and its driver reports no error. This
-     * finds that out with one query. It does nothing for other products, or if transactions {@link #areSeveral}.
-     *
-     * @throws UnexpectedRollbackException if the transaction cannot commit
+     * Whether PostgreSQL will answer the commit with a rollback, because a statement has failed. Its driver knows that,
+     * but reports no error. False if transactions {@link #areSeveral}. Needs that driver on the class path.
      */
-    static void requireCommittable() {
-        var open = connections();
-        if (open.size() != 1 || !isPostgres(open.get(0))) {
-            return;
+    static boolean isAborted() {
+        var holders = holders();
+        try {
+            return holders.size() == 1 && isAborted(holders.get(0).getConnection());
+        } catch (SQLException | RuntimeException noConnection) {
+            return false; // if the commit needs one, it reports the failure
         }
-        try (var statement = open.get(0).createStatement()) {
-            statement.execute("select 1");
-        } catch (SQLException failed) {
-            if (!EARLIER_STATEMENT_FAILED.equals(failed.getSQLState())) {
-                throw new DataAccessResourceFailureException("the database does not answer before a commit", failed);
+    }
+
+    private static boolean isAborted(Connection connection) throws SQLException {
+        return !connection.toString().contains(UNUSED)
+                && connection.isWrapperFor(BaseConnection.class)
+                && connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.FAILED;
+    }
+
+    private static List<ConnectionHolder> holders() {
+        var holders = new ArrayList<ConnectionHolder>();
+        TransactionSynchronizationManager.getResourceMap().forEach((key, resource) -> {
+            if (key instanceof DataSource database && resource instanceof ConnectionHolder holder) {
+                boolean isOfJpa = !holder.isSynchronizedWithTransaction();
+                if (isOfJpa || new Probe().hasTransactionIn(database)) {
+                    holders.add(holder);
+                }
             }
-            throw new UnexpectedRollbackException("PostgreSQL rolls this transaction back, because a statement has"
-                    + " failed and its exception was caught. Its events are not published. Avoid the error, for example"
-                    + " with 'on conflict do nothing', or run that statement with Propagation.NESTED", failed);
-        }
+        });
+        return holders;
     }
 
-    private static boolean isPostgres(Connection connection) {
-        try {
-            return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
-        } catch (SQLException broken) {
-            return false; // the commit reports that
-        }
-    }
+    /** Spring also binds the connections of other DataSources during a transaction. Only a manager can tell them. */
+    private static final class Probe extends DataSourceTransactionManager {
 
-    private static List<Connection> connections() {
-        return TransactionSynchronizationManager.getResourceMap().values().stream()
-                .filter(ConnectionHolder.class::isInstance)
-                .map(ConnectionHolder.class::cast)
-                .filter(holder -> holder.getConnectionHandle() != null)
-                .map(ConnectionHolder::getConnection)
-                .filter(JdbcTransactions::hasTransaction)
-                .toList();
-    }
+        private static final long serialVersionUID = 1;
 
-    /** During a transaction, Spring also binds the connections to other databases, which have none. */
-    private static boolean hasTransaction(Connection connection) {
-        try {
-            return !connection.getAutoCommit();
-        } catch (SQLException closed) {
-            return true;
+        boolean hasTransactionIn(DataSource database) {
+            setDataSource(database);
+            return !(database instanceof TransactionAwareDataSourceProxy) && isExistingTransaction(doGetTransaction());
         }
     }
 }

@@ -6,11 +6,13 @@ import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -23,8 +25,9 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
 
-    private static final boolean HAS_JDBC = ClassUtils.isPresent(
-            "org.springframework.jdbc.datasource.ConnectionHolder", TransactionTasks.class.getClassLoader());
+    private static final boolean HAS_POSTGRESQL = Stream.of(
+                    "org.springframework.jdbc.datasource.ConnectionHolder", "org.postgresql.core.TransactionState")
+            .allMatch(type -> ClassUtils.isPresent(type, TransactionTasks.class.getClassLoader()));
 
     private final List<Runnable> afterCommit = new ArrayList<>();
     private final List<Consumer<Status>> afterCompletion = new ArrayList<>();
@@ -33,6 +36,11 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     private final BitSet undone = new BitSet();
 
     private final IdentityHashMap<Object, TaskCounts> savepoints = new IdentityHashMap<>();
+
+    private boolean hasReport;
+
+    /** Whether the database rolls back, although Spring reports a commit. */
+    private boolean isAborted;
 
     private boolean isCommitted;
     private boolean hasLast;
@@ -75,20 +83,27 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     /** The report is no task after the commit: those are dropped if an earlier one cannot reach Synod. */
     void whenCommitted(Runnable check, Runnable report) {
         int index = afterCompletion.size();
-        afterCompletion(status -> {
-            if (status == Status.COMMITTED) {
-                report.run();
-            }
-        });
+        afterCompletion(status -> {}); // so that savepoints count this work
+        hasReport = true;
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
                 if (!undone.get(index)) {
-                    requireCommittable(readOnly);
                     check.run();
                 }
             }
+
+            @Override
+            public void afterCompletion(int status) {
+                if (statusOf(index, status) == Status.COMMITTED) {
+                    report.run();
+                }
+            }
         });
+    }
+
+    private Status statusOf(int index, int ofTransaction) {
+        return isAborted || undone.get(index) ? Status.ROLLED_BACK : Status.of(ofTransaction);
     }
 
     @Override
@@ -111,28 +126,25 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
         undone.set(before.afterCompletion(), afterCompletion.size());
     }
 
-    @Override
-    public void beforeCommit(boolean readOnly) {
-        if (!afterCommit.isEmpty()) {
-            requireCommittable(readOnly);
-        }
-    }
-
-    private static void requireCommittable(boolean readOnly) {
-        if (HAS_JDBC && !readOnly) {
-            JdbcTransactions.requireCommittable();
-        }
-    }
-
     /** Listeners of equal order are called in the order in which they were registered, so the last comes late. */
     @Override
     public void beforeCompletion() {
         TransactionSynchronizationManager.registerSynchronization(new Last());
         hasLast = true;
+        isAborted = HAS_POSTGRESQL
+                && (hasReport || !afterCommit.isEmpty())
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && JdbcTransactions.isAborted();
     }
 
     @Override
     public void afterCommit() {
+        if (isAborted) {
+            // Not before the commit: Spring would then send no rollback, and JPA would keep its connection.
+            throw new UnexpectedRollbackException("PostgreSQL has rolled the transaction back, because a statement"
+                    + " failed and its exception was caught. Its events are not published. Avoid the error, for example"
+                    + " with 'on conflict do nothing', or roll back to a savepoint");
+        }
         publish();
     }
 
@@ -149,7 +161,7 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     /** If the first task came when the listeners of the commit had been called, it runs here. */
     @Override
     public void afterCompletion(int status) {
-        if (status == STATUS_COMMITTED && !isCommitted) {
+        if (status == STATUS_COMMITTED && !isCommitted && !isAborted) {
             publish();
             if (failure != null) {
                 LOG.error("after a commit, this could not be done: {}", failure.getMessage(), failure);
@@ -163,10 +175,9 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     }
 
     private void end(int status) {
-        var ended = Status.of(status);
         for (int i = 0; i < afterCompletion.size(); i++) {
             try {
-                afterCompletion.get(i).accept(undone.get(i) ? Status.ROLLED_BACK : ended);
+                afterCompletion.get(i).accept(statusOf(i, status));
             } catch (RuntimeException e) {
                 LOG.error("after a transaction, a lease could not be ended: {}", e.getMessage(), e);
             }

@@ -2,7 +2,7 @@
  * Lets locks, leads, runs and events wait for the end of the transaction that they belong to.
  *
  * <p>Door: {@link TransactionEnd}, {@link TransactionalLocks}, {@link ListenerPhase}, {@link JdbcTransactions}.
- * Imports: {@code client}; Spring's transactions and JDBC, and Reactor, which all may be absent.
+ * Imports: {@code client}; Spring's transactions and JDBC, PostgreSQL's driver and Reactor, which all may be absent.
  *
  * <p>Read first: {@link TransactionEnd}, then {@link TransactionTasks}.
  */

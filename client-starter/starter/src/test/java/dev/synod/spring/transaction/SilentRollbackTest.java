@@ -3,15 +3,28 @@ package dev.synod.spring.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.spring.fence.Postgres;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The application catches the error of a statement. PostgreSQL then answers the commit with a rollback. */
@@ -87,5 +100,61 @@ class SilentRollbackTest {
         });
 
         assertThat(done).containsExactly("event");
+    }
+
+    @Test
+    void aListenerBeforeTheCommitCountsToo() {
+        var audit = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                publish();
+                catchAnError();
+            }
+        };
+
+        assertThatThrownBy(() -> transaction.executeWithoutResult(
+                        status -> TransactionSynchronizationManager.registerSynchronization(audit)))
+                .isInstanceOf(UnexpectedRollbackException.class);
+        assertThat(done).isEmpty();
+    }
+
+    @Test
+    void aLazyTransactionWithoutStatementsTakesNoConnection() {
+        var lazy = new LazyConnectionDataSourceProxy(new DelegatingDataSource(database) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                done.add("connection");
+                return super.getConnection();
+            }
+        });
+        lazy.setDefaultAutoCommit(true);
+        lazy.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+
+        transactionOf(lazy).executeWithoutResult(status -> publish());
+
+        assertThat(done).containsExactly("event");
+    }
+
+    @Test
+    void withJpaTheLocksEndAndTheConnectionReturnsToItsPool() {
+        new ApplicationContextRunner()
+                .withPropertyValues("spring.datasource.url=" + Postgres.url(), "spring.datasource.username=postgres")
+                .withConfiguration(
+                        AutoConfigurations.of(DataSourceAutoConfiguration.class, HibernateJpaAutoConfiguration.class))
+                .withBean(PersistenceManagedTypes.class, () -> PersistenceManagedTypes.of())
+                .run(application -> {
+                    var pool = application.getBean(HikariDataSource.class);
+                    var jpa = new TransactionTemplate(application.getBean(JpaTransactionManager.class));
+
+                    assertThatThrownBy(() -> jpa.executeWithoutResult(status -> {
+                                publish();
+                                TransactionEnd.afterCompletion(end -> done.add(end.name()));
+                                assertThatThrownBy(() -> new JdbcTemplate(pool).execute("select 1 / 0")).isNotNull();
+                            }))
+                            .isInstanceOf(UnexpectedRollbackException.class);
+
+                    assertThat(done).containsExactly("ROLLED_BACK");
+                    assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+                });
     }
 }
