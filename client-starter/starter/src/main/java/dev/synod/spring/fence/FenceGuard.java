@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -133,12 +134,17 @@ public final class FenceGuard {
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
      */
     public void guard(String name, long fencingToken) {
+        guard(name, fencingToken, boundConnection());
+    }
+
+    /** @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own */
+    void guard(String name, long fencingToken, @Nullable Object ofCaller) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
                     + " put @Transactional on the method, or call it in a TransactionTemplate");
         }
-        if (!(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder)) {
+        if (!(boundConnection() instanceof ConnectionHolder holder)) {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
                     + " transaction: define a FenceGuard bean for the DataSource of the transaction manager");
         }
@@ -152,12 +158,17 @@ public final class FenceGuard {
             }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (JdbcTransactions.areSeveral()) {
+            if (holder.equals(ofCaller) && JdbcTransactions.areSeveral()) {
                 lastCheck.beforeCommit(row.isReadOnly());
             } else if (ListenerPhase.hasCommitBegun()) {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
+    }
+
+    /** What Spring has bound to this thread for the database. Each transaction has another object. */
+    @Nullable Object boundConnection() {
+        return TransactionSynchronizationManager.getResource(dataSource);
     }
 
     /** Whether its guard rows are in this database. */

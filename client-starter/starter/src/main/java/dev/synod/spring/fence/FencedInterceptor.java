@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -58,12 +59,17 @@ public sealed interface FencedInterceptor extends FencingAdvice {
     /** The interceptor outside the transaction. */
     record Outside(FenceGuards guards, FencedNames names) implements FencedInterceptor {
 
+        /** Under this key, a call carries the connection of its caller to the inner interceptor. */
+        private static final String CONNECTION = Outside.class.getName();
+
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
             lease.requireValid();
             CurrentLease.requireEnclosingValid();
-            if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            var ofCaller = guards.of(method(call), type(call)).boundConnection();
+            ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, ofCaller);
+            if (ofCaller == null || !TransactionSynchronizationManager.isActualTransactionActive()) {
                 explained(lease, () -> raise(method(call), type(call), call.getArguments(), lease));
             }
             return call.proceed();
@@ -89,7 +95,8 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var lease = lease(call);
             var method = method(call);
             var name = names.of(method, call.getArguments(), lease);
-            explained(lease, () -> guards.of(method, type(call)).guard(name, lease.fencingToken()));
+            var ofCaller = ((ProxyMethodInvocation) call).getUserAttribute(Outside.CONNECTION);
+            explained(lease, () -> guards.of(method, type(call)).guard(name, lease.fencingToken(), ofCaller));
             CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
             return call.proceed();
         }

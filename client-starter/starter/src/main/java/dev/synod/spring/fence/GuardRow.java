@@ -183,7 +183,7 @@ final class GuardRow {
         if (READ_ONLY_TRANSACTION.equals(failed.getSQLState())) {
             return new InvalidDataAccessApiUsageException(
                     "the guard row of " + name + " cannot be updated or locked in a read-only transaction, and a"
-                            + " replica may have an old token. Remove readOnly from the transaction, and use the"
+                            + " standby may have an old token. Remove readOnly from the transaction, and use the"
                             + " primary database",
                     failed);
         }

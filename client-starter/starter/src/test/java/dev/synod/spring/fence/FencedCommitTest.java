@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.annotation.Propagation;
@@ -135,14 +137,25 @@ class FencedCommitTest {
     }
 
     @Test
-    void aQueryOfAnotherDatabaseLocksNoRow() {
+    void aQueryOfAnotherDataSourceLocksNoRow() {
         postgres.run(application -> {
+            var proxy = new TransactionAwareDataSourceProxy(application.getBean(DataSource.class));
             commit(application, () -> {
-                noteLock();
+                List.of(proxy, Postgres.shared()).forEach(other -> new JdbcTemplate(other).execute("select 1"));
                 ledger(application).joining(this::noteLock);
             });
 
-            assertThat(locked).containsExactly(false, false);
+            assertThat(locked).containsExactly(false);
+        });
+    }
+
+    @Test
+    void aMethodWithItsOwnTransactionInsideThatOfAnotherDatabaseLocksNoRow() {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        postgres.run(application -> {
+            under(7, () -> other.executeWithoutResult(status -> ledger(application).alone(this::noteLock)));
+
+            assertThat(locked).containsExactly(false);
         });
     }
 
