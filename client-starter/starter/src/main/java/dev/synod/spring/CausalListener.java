@@ -24,8 +24,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * loses its lead after the call and before the cursor has moved. If the listener is behind, the calls of up to 100 ms
  * share one move ({@code synod.client.listener.commit-interval}).
  *
- * <p>The shared transaction has the isolation of the method's {@code @Transactional}, but not its timeout. With
- * {@code REQUIRES_NEW}, the method commits without the cursor, so its writes may happen twice.
+ * <p>The shared transaction is {@code REPEATABLE_READ} or {@code SERIALIZABLE} if the method's {@code @Transactional}
+ * says so and names no manager. Its timeout does not apply. Serializable listeners may conflict with each other, which
+ * repeats a call. With {@code REQUIRES_NEW}, the method commits without the cursor, so its writes may happen twice.
  *
  * <p>It does not protect against repeated effects outside that database, such as an e-mail that is sent twice. The
  * receiver can tell them by the event's id.

@@ -5,7 +5,6 @@ import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.fence.RowWaitWarning;
 import dev.synod.spring.listener.CausalCursor.Reader;
-import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.lang.reflect.Method;
@@ -29,9 +28,12 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
 
 /**
  * Stores cursors in the application's database, and moves them at the end of the transaction of the work: both are kept
@@ -40,6 +42,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class JdbcCursor implements CausalCursor {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
+
+    /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
+    private static final String EARLIER_STATEMENT_FAILED = "25P02";
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
@@ -150,15 +155,22 @@ final class JdbcCursor implements CausalCursor {
         moveIn(new TransactionTemplate(transactions), reader, sequence, work);
     }
 
-    /** The method joins the cursor's transaction, so Spring would ignore its isolation. */
+    /** Spring ignores the isolation of a method that joins the cursor's transaction. */
     @Override
     public void move(Reader reader, long sequence, Method listener, Runnable work) {
         var together = new TransactionTemplate(transactions);
         var wanted = annotations.getTransactionAttribute(listener, listener.getDeclaringClass());
-        if (wanted != null) {
+        if (wanted != null && joins(wanted) && wanted.getIsolationLevel() > Isolation.READ_COMMITTED.value()) {
             together.setIsolationLevel(wanted.getIsolationLevel());
         }
         moveIn(together, reader, sequence, work);
+    }
+
+    /** If the method commits by itself, each conflict of the cursor's transaction would repeat its writes. */
+    private static boolean joins(TransactionAttribute wanted) {
+        return wanted.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                && wanted.getPropagationBehavior() != TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+                && !StringUtils.hasText(wanted.getQualifier());
     }
 
     private void moveIn(TransactionTemplate together, Reader reader, long sequence, Runnable work) {
@@ -199,7 +211,7 @@ final class JdbcCursor implements CausalCursor {
     private static boolean isOfWork(RuntimeException failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException ofDatabase) {
-                return JdbcTransactions.EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
+                return EARLIER_STATEMENT_FAILED.equals(ofDatabase.getSQLState());
             }
         }
         return !(failed instanceof StaleReaderException || failed instanceof CursorChangedException);

@@ -39,6 +39,7 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,6 +74,9 @@ class FencedListenerTest {
         @Fenced
         @Transactional(isolation = Isolation.SERIALIZABLE)
         public void serializable(String order) {}
+
+        @Transactional(isolation = Isolation.SERIALIZABLE, propagation = Propagation.REQUIRES_NEW)
+        public void alone(String order) {}
     }
 
     @BeforeEach
@@ -131,8 +135,8 @@ class FencedListenerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, read committed", "serializable, serializable"})
-    void theTransactionHasTheIsolationOfTheMethod(String method, String isolation) {
+    @CsvSource({"plain, read committed", "serializable, serializable", "alone, read committed"})
+    void theTransactionHasTheIsolationOfAMethodThatJoinsIt(String method, String isolation) {
         var seen = new CompletableFuture<String>();
         Deliveries asking = (reader, event, call) -> {
             call.run();
