@@ -30,6 +30,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when
  * they have started. Until then they work without the lead, and only the fencing token of {@link #leadership} protects
  * the data. If a listener yields or stops, this process hands the lead over when all listeners have got the event.
+ * A listener must not throw: Spring then skips the later ones, so endpoints may keep running without the lead.
  *
  * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
  * before it hands the lead over. A yield or a call of {@link #stop()} does not wait: running calls lose the lead, and
