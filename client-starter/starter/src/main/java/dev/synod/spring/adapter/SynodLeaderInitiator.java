@@ -4,11 +4,11 @@ import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.spring.aop.ElectionParticipation;
 import dev.synod.spring.aop.KeyNames;
+import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
@@ -39,9 +39,6 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 public final class SynodLeaderInitiator
         implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {
 
-    /** {@link KeyNames} changes a few valid names too, such as those that end with a dash. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
-
     private final Elections elections;
     private final String role;
     private final String election;
@@ -67,7 +64,7 @@ public final class SynodLeaderInitiator
     public SynodLeaderInitiator(Elections elections, String role, ApplicationEventPublisher events) {
         this.elections = elections;
         this.role = role;
-        election = NAME.matcher(role).matches() ? role : KeyNames.of(role);
+        election = NameTemplate.isName(role) ? role : KeyNames.of(role); // that changes a few valid names too
         this.events = events;
     }
 

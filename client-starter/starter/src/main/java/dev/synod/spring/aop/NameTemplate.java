@@ -77,7 +77,7 @@ public final class NameTemplate {
     }
 
     /** Whether the text has only the characters and the length that a name may have. */
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return NAME.matcher(text).matches();
     }
 

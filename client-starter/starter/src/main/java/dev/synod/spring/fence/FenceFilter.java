@@ -1,5 +1,6 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.aop.NameTemplate;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,7 +24,6 @@ public final class FenceFilter extends OncePerRequestFilter {
     /** Header with {@code name=token}, such as {@code payout-7=42}. Several are separated by commas. */
     public static final String HEADER = "Synod-Fence";
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
     private static final Pattern TOKEN = Pattern.compile("[1-9][0-9]{0,17}");
 
     private final Supplier<FenceGuard> guard;
@@ -64,7 +64,7 @@ public final class FenceFilter extends OncePerRequestFilter {
             }
             var name = part.substring(0, equals).strip();
             var token = part.substring(equals + 1).strip();
-            if (!NAME.matcher(name).matches() || !TOKEN.matcher(token).matches()) {
+            if (!NameTemplate.isName(name) || !TOKEN.matcher(token).matches()) {
                 return false;
             }
             tokens.merge(name, Long.valueOf(token), Math::min);

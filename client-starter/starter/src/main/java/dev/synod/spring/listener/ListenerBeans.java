@@ -10,11 +10,11 @@ import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.aop.NameTemplate;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -31,8 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ListenerBeans implements SmartInitializingSingleton {
 
     static final String ELECTION = "listener:";
-
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
 
     private final ConfigurableListableBeanFactory beans;
     private final AnnotationTexts texts;
@@ -127,7 +125,7 @@ final class ListenerBeans implements SmartInitializingSingleton {
             return texts.constantName(written, method);
         }
         var text = texts.constant(written);
-        if (!NAME.matcher(text).matches()) {
+        if (!NameTemplate.isName(text)) {
             throw new MisusedAnnotationException(
                     method,
                     "is a listener with the invalid " + what + " '" + text + "'",
