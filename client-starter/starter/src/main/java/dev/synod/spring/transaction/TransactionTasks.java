@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -38,8 +38,9 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     private final IdentityHashMap<Object, TaskCounts> savepoints = new IdentityHashMap<>();
 
     private boolean hasReport;
+    private BooleanSupplier silentRollback = () -> false;
 
-    /** Whether the database rolls back, although Spring reports a commit. */
+    /** Whether the database has rolled back, although Spring reports a commit. */
     private boolean isAborted;
 
     private boolean isCommitted;
@@ -131,21 +132,23 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     public void beforeCompletion() {
         TransactionSynchronizationManager.registerSynchronization(new Last());
         hasLast = true;
-        isAborted = HAS_POSTGRESQL
-                && (hasReport || !afterCommit.isEmpty())
-                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                && JdbcTransactions.isAborted();
+        boolean needsCommit = hasReport || !afterCommit.isEmpty();
+        if (HAS_POSTGRESQL && needsCommit && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            silentRollback = SilentRollback.watch();
+        }
     }
 
     @Override
     public void afterCommit() {
+        isAborted = silentRollback.getAsBoolean();
         if (isAborted) {
-            // Not before the commit: Spring would then send no rollback, and JPA would keep its connection.
-            throw new UnexpectedRollbackException("PostgreSQL has rolled the transaction back, because a statement"
-                    + " failed and its exception was caught. Its events are not published. Avoid the error, for example"
-                    + " with 'on conflict do nothing', or roll back to a savepoint");
+            // No exception: a listener that catches the duplicate key of a repeated event would never get past it.
+            LOG.warn("PostgreSQL has rolled a transaction back, because a statement failed and its exception was"
+                    + " caught. Its tasks do not count as done, and its events are not published: {}. Avoid the error,"
+                    + " for example with 'on conflict do nothing', or roll back to a savepoint", afterCommit);
+        } else {
+            publish();
         }
-        publish();
     }
 
     /** Runs all tasks, and keeps their exception until the other listeners have run. */

@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
@@ -22,7 +25,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -41,6 +43,10 @@ class SilentRollbackTest {
     }
 
     private void catchAnError() {
+        catchAnError(database);
+    }
+
+    private static void catchAnError(DataSource database) {
         assertThatThrownBy(() -> new JdbcTemplate(database).execute("select 1 / 0")).hasMessageContaining("by zero");
     }
 
@@ -49,17 +55,25 @@ class SilentRollbackTest {
     }
 
     private void assertNothingIsDone(Runnable work) {
-        assertThatThrownBy(() -> transaction.executeWithoutResult(status -> {
-                    work.run();
-                    catchAnError();
-                }))
-                .isInstanceOf(UnexpectedRollbackException.class);
+        transaction.executeWithoutResult(status -> {
+            work.run();
+            catchAnError();
+        });
+
         assertThat(done).isEmpty();
     }
 
     @Test
-    void noEventIsPublished() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void noEventIsPublished(CapturedOutput log) {
         assertNothingIsDone(this::publish);
+
+        assertThat(log).contains("PostgreSQL has rolled a transaction back");
+    }
+
+    @Test
+    void noEventIsPublishedInsideATransactionOfAnotherDatabase() {
+        transactionOf(Postgres.shared()).executeWithoutResult(outer -> assertNothingIsDone(this::publish));
     }
 
     @Test
@@ -112,9 +126,8 @@ class SilentRollbackTest {
             }
         };
 
-        assertThatThrownBy(() -> transaction.executeWithoutResult(
-                        status -> TransactionSynchronizationManager.registerSynchronization(audit)))
-                .isInstanceOf(UnexpectedRollbackException.class);
+        transaction.executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(audit));
+
         assertThat(done).isEmpty();
     }
 
@@ -146,12 +159,11 @@ class SilentRollbackTest {
                     var pool = application.getBean(HikariDataSource.class);
                     var jpa = new TransactionTemplate(application.getBean(JpaTransactionManager.class));
 
-                    assertThatThrownBy(() -> jpa.executeWithoutResult(status -> {
-                                publish();
-                                TransactionEnd.afterCompletion(end -> done.add(end.name()));
-                                assertThatThrownBy(() -> new JdbcTemplate(pool).execute("select 1 / 0")).isNotNull();
-                            }))
-                            .isInstanceOf(UnexpectedRollbackException.class);
+                    jpa.executeWithoutResult(status -> {
+                        publish();
+                        TransactionEnd.afterCompletion(end -> done.add(end.name()));
+                        catchAnError(pool);
+                    });
 
                     assertThat(done).containsExactly("ROLLED_BACK");
                     assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();

@@ -1,0 +1,44 @@
+package dev.synod.spring.transaction;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+
+/**
+ * After a failed statement, PostgreSQL answers a commit with a rollback, and its driver reports no error. Needs that
+ * driver and Spring's JDBC on the class path.
+ */
+final class SilentRollback {
+
+    /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} was never used. */
+    private static final String UNUSED = "Lazy Connection proxy";
+
+    private SilentRollback() {}
+
+    /** Call this before a commit. After it, the result tells whether that commit has ended an aborted transaction. */
+    static BooleanSupplier watch() {
+        var aborted = JdbcTransactions.holders().stream()
+                .flatMap(holder -> ofPostgres(holder).stream())
+                .filter(SilentRollback::isAborted)
+                .toList();
+        return () -> !aborted.stream().allMatch(SilentRollback::isAborted);
+    }
+
+    private static boolean isAborted(BaseConnection connection) {
+        return connection.getTransactionState() == TransactionState.FAILED;
+    }
+
+    private static Optional<BaseConnection> ofPostgres(ConnectionHolder holder) {
+        try {
+            var connection = holder.getConnection();
+            return !connection.toString().contains(UNUSED) && connection.isWrapperFor(BaseConnection.class)
+                    ? Optional.of(connection.unwrap(BaseConnection.class))
+                    : Optional.empty();
+        } catch (SQLException | RuntimeException noConnection) {
+            return Optional.empty(); // if the commit needs one, it reports the failure
+        }
+    }
+}
