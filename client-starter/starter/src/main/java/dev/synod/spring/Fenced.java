@@ -25,7 +25,8 @@ import java.lang.annotation.Target;
  * database is such a caller, unless the listener's own method has this annotation for the same row, and no
  * {@link DistributedLock}. Let the database end idle transactions: {@code idle_in_transaction_session_timeout}.
  * On such a listener, the name may depend only on the parameters: it is also evaluated before the call begins. The
- * next holder also waits if the method joins a transaction while the thread has one in another DataSource.
+ * next holder also waits if the method joins a transaction while the thread has one in another DataSource. Do not
+ * let it join from inside a transaction of another kind, such as MongoDB's: the last check may then be left out.
  *
  * <p>It does not protect anything outside this database: files, messages and other services have to compare the fencing
  * token themselves. Nor does it protect writes with R2DBC, even to the same database: only the JDBC transaction is

@@ -157,10 +157,14 @@ public final class FenceGuard {
                 LockedRow.note(dataSource, name);
             }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
-            TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (holder.equals(ofCaller) && JdbcTransactions.areSeveral()) {
+            if (holder.equals(ofCaller)
+                    && JdbcTransactions.areSeveral()
+                    && !TransactionSynchronizationManager.getSynchronizations().contains(lastCheck)) {
                 lastCheck.beforeCommit(row.isReadOnly());
-            } else if (ListenerPhase.hasCommitBegun()) {
+                return;
+            }
+            TransactionSynchronizationManager.registerSynchronization(lastCheck);
+            if (ListenerPhase.hasCommitBegun()) {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });

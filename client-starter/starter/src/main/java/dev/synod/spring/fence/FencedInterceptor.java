@@ -69,7 +69,9 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             CurrentLease.requireEnclosingValid();
             var ofCaller = guards.of(method(call), type(call)).boundConnection();
             ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, ofCaller);
-            if (ofCaller == null || !TransactionSynchronizationManager.isActualTransactionActive()) {
+            // While the thread's transaction is read-only, a routing DataSource may choose a standby.
+            if ((ofCaller == null && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
+                    || !TransactionSynchronizationManager.isActualTransactionActive()) {
                 explained(lease, () -> raise(method(call), type(call), call.getArguments(), lease));
             }
             return call.proceed();

@@ -153,7 +153,8 @@ class FencedCommitTest {
     void aMethodWithItsOwnTransactionInsideThatOfAnotherDatabaseLocksNoRow() {
         var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
         postgres.run(application -> {
-            under(7, () -> other.executeWithoutResult(status -> ledger(application).alone(this::noteLock)));
+            var ledger = ledger(application);
+            under(7, () -> other.executeWithoutResult(status -> ledger.alone(() -> ledger.joining(this::noteLock))));
 
             assertThat(locked).containsExactly(false);
         });
