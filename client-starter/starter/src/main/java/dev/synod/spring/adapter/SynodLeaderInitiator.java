@@ -20,6 +20,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
+import org.springframework.integration.support.SmartLifecycleRoleController;
 
 /**
  * Connects an election with Spring Integration: it publishes {@link OnGrantedEvent} and {@link OnRevokedEvent}, which
@@ -30,7 +31,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when
  * they have started. Until then they work without the lead, and only the fencing token of {@link #leadership} protects
  * the data. If a listener yields or stops, this process hands the lead over when all listeners have got the event.
- * A listener must not throw: Spring then skips the later ones, so endpoints may keep running without the lead.
+ * A listener of the grant must not throw: Spring then skips the later ones, so the endpoints may not start.
  *
  * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
  * before it hands the lead over. A yield or a call of {@link #stop()} does not wait: running calls lose the lead, and
@@ -188,11 +189,22 @@ public final class SynodLeaderInitiator
         }
     }
 
+    /** After an exception, Spring skips the later listeners. The one that stops the endpoints may be among them. */
+    private void stopEndpoints() {
+        beans.ifPresent(factory -> factory.getBeanProvider(SmartLifecycleRoleController.class)
+                .forEach(roles -> roles.stopLifecyclesInRole(role)));
+    }
+
     /** Ends the lead afterwards if a listener asks for it: later listeners may still start endpoints. */
     private synchronized void publish(ApplicationEvent event) {
         isPublishing = true;
         try {
             events.publishEvent(event);
+        } catch (RuntimeException failed) {
+            if (event instanceof OnRevokedEvent) {
+                stopEndpoints();
+            }
+            throw failed;
         } finally {
             isPublishing = false;
             if (mustLeave) {

@@ -8,6 +8,7 @@ import dev.synod.client.Leadership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -16,8 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.support.SmartLifecycleRoleController;
 
 /** Do granted and revoked alternate, whenever the lead is lost? */
 class SynodLeaderInitiatorTest {
@@ -179,6 +182,27 @@ class SynodLeaderInitiatorTest {
 
         assertThat(heard).containsExactly("granted", "withdrawn");
         assertThat(stands).isEqualTo(how.equals("yield"));
+    }
+
+    @Test
+    void endpointsStopBeforeTheHandOverAlthoughAListenerFails() {
+        var roles = new SmartLifecycleRoleController() {
+            @Override
+            public void stopLifecyclesInRole(String role) {
+                heard.add("stopped " + role);
+            }
+        };
+        initiator.setBeanFactory(new StaticListableBeanFactory(Map.of("roles", roles)));
+        whileWithdrawing = () -> heard.add("withdrawn");
+        whileRevoked = () -> {
+            throw new IllegalStateException("cannot stop");
+        };
+        initiator.start();
+        initiator.stand();
+
+        assertThatThrownBy(context::yield).hasMessage("cannot stop");
+
+        assertThat(heard).containsExactly("granted", "stopped reports", "withdrawn");
     }
 
     @Test
