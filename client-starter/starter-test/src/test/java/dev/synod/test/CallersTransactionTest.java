@@ -2,6 +2,7 @@ package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.synod.client.Events;
 import dev.synod.client.LockUnavailableException;
@@ -12,7 +13,6 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
@@ -73,8 +73,8 @@ class CallersTransactionTest {
 
         assertThat(events.after("synod.runs", 0, Duration.ZERO))
                 .filteredOn(event -> event.type().equals("run.finished"))
-                .extracting(event -> event.key().orElseThrow() + " " + ((Map<?, ?>) event.data()).get("state"))
-                .endsWith("before succeeded", "undone failed", "after succeeded");
+                .extracting("data.job", "data.state")
+                .endsWith(tuple("before", "succeeded"), tuple("undone", "failed"), tuple("after", "succeeded"));
     }
 
     /** The failure shows that the stage, and so its lock, waits for the event. The next holder's cannot overtake it. */
