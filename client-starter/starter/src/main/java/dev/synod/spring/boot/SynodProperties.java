@@ -23,7 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param ttl How long the cluster keeps this process's session, and its locks and leads, without hearing from it.
  *     Between 1s and 24h.
  * @param start What the application does at start-up if no coordinator answers.
- * @param startTimeout How long the start-up waits for a session, unless "start" is "lazy".
+ * @param startTimeout How long the start-up waits for a session, unless "start" is "lazy". Also how long the
+ *     first locks wait for the first attempt to open it, even if their own wait is shorter.
  * @param token Token that identifies this application to the coordinator. Prefer a file: see token-file.
  * @param tokenFile File with the token. It is read again for each request, so it can be replaced at any time. While it
  *     holds no valid token, the last one is used.
