@@ -157,9 +157,7 @@ public final class FenceGuard {
                 LockedRow.note(dataSource, name);
             }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
-            if (holder.equals(ofCaller)
-                    && JdbcTransactions.areSeveral()
-                    && !TransactionSynchronizationManager.getSynchronizations().contains(lastCheck)) {
+            if (holder.equals(ofCaller) && mayGoToAnotherTransaction(lastCheck)) {
                 lastCheck.beforeCommit(row.isReadOnly());
                 return;
             }
@@ -168,6 +166,12 @@ public final class FenceGuard {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
+    }
+
+    /** False if a method that began the current transaction has added the same check. */
+    private static boolean mayGoToAnotherTransaction(BeforeCommit lastCheck) {
+        return JdbcTransactions.areSeveral()
+                && !TransactionSynchronizationManager.getSynchronizations().contains(lastCheck);
     }
 
     /** What Spring has bound to this thread for the database. Each transaction has another object. */

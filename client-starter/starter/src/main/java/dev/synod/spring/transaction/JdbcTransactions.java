@@ -21,6 +21,7 @@ public final class JdbcTransactions {
         return holders().size() > 1;
     }
 
+    /** The connections that transaction managers have bound to this thread. */
     static List<ConnectionHolder> holders() {
         var holders = new ArrayList<ConnectionHolder>();
         TransactionSynchronizationManager.getResourceMap().forEach((key, resource) -> {

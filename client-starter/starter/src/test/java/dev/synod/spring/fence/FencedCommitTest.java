@@ -14,6 +14,7 @@ import jakarta.persistence.Transient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -26,7 +27,9 @@ import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfigur
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.transaction.annotation.Propagation;
@@ -157,6 +160,26 @@ class FencedCommitTest {
             under(7, () -> other.executeWithoutResult(status -> ledger.alone(() -> ledger.joining(this::noteLock))));
 
             assertThat(locked).containsExactly(false);
+        });
+    }
+
+    @Test
+    void aReadOnlyCallerOfAnotherDatabaseDoesNotSendTheTokenToAStandby() {
+        var routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TransactionSynchronizationManager.isCurrentTransactionReadOnly() ? "standby" : "primary";
+            }
+        };
+        routing.setTargetDataSources(Map.of("primary", Postgres.shared()));
+        routing.afterPropertiesSet();
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        other.setReadOnly(true);
+        postgres.withBean(DataSource.class, () -> new LazyConnectionDataSourceProxy(routing)).run(application -> {
+            under(7, () -> other.executeWithoutResult(status -> ledger(application).alone(() -> {})));
+
+            assertThatThrownBy(() -> application.getBean(FenceGuard.class).raise(name, 6))
+                    .isInstanceOf(StaleFencingTokenException.class);
         });
     }
 
