@@ -80,6 +80,7 @@ class LockRegistryTest {
 
     /** spring-integration#3272: a lock outlives no time to live that nobody renews, and the session renews the rest. */
     @Test
+    @Timeout(180) // an hour of heartbeats takes 15 s of processor time, and other modules are tested meanwhile
     void aLockWithoutATimeToLiveIsKeptWhileTheSessionIs() {
         var lock = registry.obtain("orders");
         lock.lock();
