@@ -357,7 +357,10 @@ public final class LockService {
         var token = fields.fencingToken(fencingToken);
         reason.check(fields);
         fields.check();
-        return node.command(reason.command(new Command.BreakLock(name.orElseThrow(), token)), request);
+        var result = node.command(reason.command(new Command.BreakLock(name.orElseThrow(), token)), request);
+        return result instanceof Result.Failed<Result.Done>(var problem, var position, var known)
+                ? new Result.Failed<>(Problems.ofBreak(problem), position, known)
+                : result;
     }
 
     /** Shows which session waits for which, and the deadlocks. */

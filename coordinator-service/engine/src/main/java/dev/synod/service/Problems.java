@@ -124,6 +124,17 @@ public final class Problems {
                 Map.of("currentFencingToken", current.map(FencingToken::number)));
     }
 
+    /** The problem as an operator who breaks a lock must read it: a stale token is not the operator's own. */
+    static Problem ofBreak(Problem problem) {
+        return problem.type().equals(ProblemType.STALE_FENCING_TOKEN.urn())
+                ? Problem.of(
+                        ProblemType.STALE_FENCING_TOKEN,
+                        "The lock was not broken: no holder has this fencing token. If its current holders must lose"
+                                + " it, send the request again with the currentFencingToken.",
+                        problem.fields())
+                : problem;
+    }
+
     static Problem noSuchSession(String session) {
         return of(ProblemType.NO_SUCH_SESSION, "Session " + session + " does not exist. Open a new one.");
     }

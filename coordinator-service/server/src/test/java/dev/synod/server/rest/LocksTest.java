@@ -152,6 +152,7 @@ class LocksTest {
         var repeated = http.delete(breaking + first).is(ProblemType.STALE_FENCING_TOKEN);
         http.delete(breaking).isInvalid("fencingToken");
 
+        assertThat(repeated.json().path("detail").asString()).contains("was not broken");
         assertThat(repeated.json().path("currentFencingToken").asLong()).isEqualTo(next);
         http.get("/v1/locks/" + lock + "/check?fencingToken=" + next).is(204);
     }
