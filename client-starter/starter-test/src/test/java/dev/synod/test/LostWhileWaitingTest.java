@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
+import dev.synod.client.Leadership;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockOptions;
 import dev.synod.client.LockUnavailableException;
@@ -24,8 +25,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -91,13 +95,26 @@ class LostWhileWaitingTest {
         assertThat(books.begun()).isEmpty();
     }
 
-    @Test
-    void theCallOfADeposedLeaderCountsAsRefused(@Autowired SynodAdvisors advisors) {
+    @ParameterizedTest(name = "reactive: {0}")
+    @ValueSource(booleans = {false, true})
+    void aFallbackDoesNotGetTheLostLead(boolean isReactive) {
+        assertThat(signWhileDeposed(isReactive)).succeedsWithin(MINUTE).isEqualTo("fallback with null");
+    }
+
+    private CompletableFuture<String> signWhileDeposed(boolean isReactive) {
+        return isReactive
+                ? waiting(() -> books.signLater(null).toFuture(), this::depose).join()
+                : waiting(() -> books.sign(null), this::depose);
+    }
+
+    @ParameterizedTest(name = "reactive: {0}")
+    @ValueSource(booleans = {false, true})
+    void theCallOfADeposedLeaderCountsAsRefused(boolean isReactive, @Autowired SynodAdvisors advisors) {
         var keeper = advisors.elections().all().iterator().next();
         long ran = keeper.ended();
         long refused = keeper.refused();
 
-        waiting(books::lead, this::depose).join();
+        signWhileDeposed(isReactive).join();
 
         assertThat(List.of(keeper.ended() - ran, keeper.refused() - refused)).containsExactly(0L, 1L);
     }
@@ -204,6 +221,26 @@ class LostWhileWaitingTest {
         public String askTheLeader() {
             synod.otherTakesLock("books");
             return "fallback";
+        }
+
+        @LeaderOnly(value = "keeper", otherwise = Otherwise.FALL_BACK, fallback = "decline")
+        @DistributedLock(name = "books", waitAtMost = "5m")
+        public String sign(@Nullable Leadership lead) {
+            return begin("sign");
+        }
+
+        public String decline(@Nullable Leadership lead) {
+            return "fallback with " + lead;
+        }
+
+        @LeaderOnly(value = "keeper", otherwise = Otherwise.FALL_BACK, fallback = "declineLater")
+        @DistributedLock(name = "books", waitAtMost = "5m")
+        public Mono<String> signLater(@Nullable Leadership lead) {
+            return Mono.just(begin("sign"));
+        }
+
+        public Mono<String> declineLater(@Nullable Leadership lead) {
+            return Mono.just(decline(lead));
         }
 
         @LeaderOnly("keeper")

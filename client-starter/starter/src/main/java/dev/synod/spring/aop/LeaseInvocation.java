@@ -58,9 +58,11 @@ record LeaseInvocation(
         }
         var lease = source.enter(invocation.getArguments());
         if (lease.isPresent()) {
+            var removeLease = pass(lease.get(), invocation);
             try {
                 return run(invocation, lease.get(), before);
             } catch (OuterLeases.Lost lost) {
+                removeLease.run();
                 if (!lost.isOf(lease.get())) {
                     throw lost;
                 }
@@ -68,6 +70,17 @@ record LeaseInvocation(
         }
         before.requireValid();
         return refused(invocation);
+    }
+
+    /** Puts the lease into the method's parameter. The result restores the caller's argument, for a fallback. */
+    Runnable pass(Lease lease, MethodInvocation invocation) {
+        if (leaseParameter.isEmpty()) {
+            return () -> {};
+        }
+        int index = leaseParameter.getAsInt();
+        var ofCaller = invocation.getArguments()[index];
+        invocation.getArguments()[index] = lease;
+        return () -> invocation.getArguments()[index] = ofCaller;
     }
 
     private @Nullable Object run(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
@@ -96,7 +109,7 @@ record LeaseInvocation(
             }
             CurrentLease.leave(outer);
             if (!handedOn) {
-                leave(lease, result);
+                leave(lease, result, TransactionEnd.ofThread());
             }
         }
     }
@@ -106,30 +119,13 @@ record LeaseInvocation(
         return source.recordsSkipped() ? SkippedCall.watch(invocation) : SkippedCall.UNKNOWN;
     }
 
-    /** Ends the lease with the caller's transaction, if there is one: what was done is visible to others only then. */
-    private void leave(Lease lease, WorkResult result) {
-        if (TransactionEnd.isPending() && !isReportedAtOnce(result)) {
-            TransactionEnd.afterCompletion(status -> source.leave(lease, result.after(status)));
-        } else {
-            source.leave(lease, result);
-        }
-    }
-
-    /** A skipped run has nothing to commit, and the caller of {@code Jobs.runNow} must hear of it. */
-    private boolean isReportedAtOnce(WorkResult result) {
-        return source.recordsSkipped() && result.skipped().isPresent();
-    }
-
     /**
-     * Calls the next annotation or the method itself, with the lease in its parameter.
+     * Calls the next annotation or the method itself.
      *
      * @throws OuterLeases.Lost if the call has lost a lease before the method could begin
      */
     @Nullable Object proceed(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
         before.requireValid();
-        if (leaseParameter.isPresent()) {
-            invocation.getArguments()[leaseParameter.getAsInt()] = lease;
-        }
         if (!isOuter) {
             return invocation.proceed();
         }
@@ -185,9 +181,10 @@ record LeaseInvocation(
         };
     }
 
-    /** Ends the lease now, or with the transaction that the caller had. */
+    /** Ends the lease with the caller's transaction, if there is one: what was done is visible to others only then. */
     void leave(Lease lease, WorkResult result, CompletableFuture<TransactionEnd.Status> transaction) {
-        if (isReportedAtOnce(result)) {
+        if (source.recordsSkipped() && result.skipped().isPresent()) {
+            // A skipped run has nothing to commit, and the caller of Jobs.runNow must hear of it.
             source.leave(lease, result);
         } else if (transaction.isDone()) {
             source.leave(lease, result.after(transaction.join()));

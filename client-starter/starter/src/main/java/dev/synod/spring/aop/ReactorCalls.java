@@ -77,6 +77,9 @@ final class ReactorCalls {
         private boolean isOver;
         private volatile boolean hasValue;
 
+        /** The result if the lease was lost before the method began, whatever the subscriber then gets. */
+        private volatile Optional<WorkResult> notBegun = Optional.empty();
+
         Subscription(
                 LeaseInvocation guard,
                 ProxyMethodInvocation invocation,
@@ -137,6 +140,7 @@ final class ReactorCalls {
         }
 
         private Flux<Object> work(Lease granted, OuterLeases before) {
+            var removeLease = guard.pass(granted, invocation);
             Publisher<Object> work = subscriber -> transaction.during(() -> {
                 var outer = CurrentLease.enter(guard, granted);
                 try {
@@ -152,8 +156,11 @@ final class ReactorCalls {
             });
             return Flux.from(work)
                     .doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value))
-                    .onErrorResume(
-                            OuterLeases.Lost.class, lost -> lost.isOf(granted) ? refused(before) : Flux.error(lost));
+                    .onErrorResume(error -> error instanceof OuterLeases.Lost lost && lost.isOf(granted), lost -> {
+                        removeLease.run();
+                        notBegun = Optional.of(WorkResult.failed(lost));
+                        return refused(before);
+                    });
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {
@@ -204,7 +211,7 @@ final class ReactorCalls {
             return granted == null
                     ? Mono.empty()
                     : ReactiveTransactionEnd.afterCompletion(status -> commits.ended()
-                            .then(leave(granted, result.after(status))));
+                            .then(leave(granted, notBegun.orElse(result).after(status))));
         }
 
         private Mono<Void> leave(Lease granted, WorkResult result) {

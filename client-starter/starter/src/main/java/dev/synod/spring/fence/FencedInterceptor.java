@@ -67,12 +67,14 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var lease = lease(call);
             lease.requireValid();
             CurrentLease.requireEnclosingValid();
-            var ofCaller = guards.of(method(call), type(call)).boundConnection();
+            var method = method(call);
+            var guard = guards.of(method, type(call));
+            var ofCaller = guard.boundConnection();
             ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, ofCaller);
             // While the thread's transaction is read-only, a routing DataSource may choose a standby.
             if ((ofCaller == null && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
                     || !TransactionSynchronizationManager.isActualTransactionActive()) {
-                explained(lease, () -> raise(method(call), type(call), call.getArguments(), lease));
+                explained(lease, () -> guard.raise(names.of(method, call.getArguments(), lease), lease.fencingToken()));
             }
             return call.proceed();
         }
