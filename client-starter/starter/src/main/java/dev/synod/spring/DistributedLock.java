@@ -44,11 +44,11 @@ import org.springframework.core.annotation.AliasFor;
  * elements, not the code that collects them.
  *
  * <p>In a transaction of the caller, call the method before you read or write the same data. The lock does not refresh
- * what the transaction has read before, such as a loaded JPA entity or any row in MySQL's REPEATABLE READ; only
- * {@link Fenced} or {@code @Version} notices that. And two transactions that lock a row and this lock in different
- * order wait for each other until {@link #waitAtMost}. Transactions that Spring does not manage, as with
- * {@code Connection.setAutoCommit(false)}, are not seen. Nor are those of Kafka, JMS or RabbitMQ alone: the lock is
- * released before they commit.
+ * what the transaction has read before, such as a loaded JPA entity. In MySQL's REPEATABLE READ, that is all rows after
+ * the first read, or the first fenced call. {@link Fenced} does not notice such old data; {@code @Version} does. And
+ * two transactions that lock a row and this lock in different order wait for each other until {@link #waitAtMost}.
+ * Transactions that Spring does not manage, as with {@code Connection.setAutoCommit(false)}, are not seen. Nor are
+ * those of Kafka, JMS or RabbitMQ alone: the lock is released before they commit.
  *
  * <p>Take one lock either always inside a caller's transaction, or never. Otherwise the callers that wait for it can
  * have all connections of the pool, while its holder waits for one. That too lasts until {@link #waitAtMost}.

@@ -11,6 +11,8 @@ import java.lang.annotation.Target;
  * stored in a guard row of the same database, and is checked again just before the commit. The method needs a
  * transaction, and {@link LeaderOnly}, {@link DistributedLock} or {@link OncePerCluster} on itself or on its caller.
  *
+ * <p>It works with PostgreSQL, MySQL, MariaDB and H2, in transactions of JDBC or JPA. JTA is not supported.
+ *
  * <p>Of several annotations, the innermost one gives the token. The method fails with {@code LeaseLostException} if the
  * lead, run or exclusive lock of another one is lost when it begins; they are not checked again at the commit. Only
  * callers in the same thread count, and none that returns a publisher or suspends.

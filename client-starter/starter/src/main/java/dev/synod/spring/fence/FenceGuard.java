@@ -35,6 +35,7 @@ public final class FenceGuard {
             .allMatch(type -> ClassUtils.isPresent(type, FenceGuard.class.getClassLoader()));
 
     private final DataSource dataSource;
+    private final StoredTokens stored = new StoredTokens();
 
     public FenceGuard(DataSource dataSource) {
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
@@ -61,7 +62,7 @@ public final class FenceGuard {
         }
     }
 
-    private static void raise(Connection connection, String name, long fencingToken) {
+    private void raise(Connection connection, String name, long fencingToken) {
         try {
             var before = connection.getAutoCommit();
             connection.setAutoCommit(true);
@@ -70,6 +71,7 @@ public final class FenceGuard {
                 if (!isStored(row, fencingToken)) {
                     raise(connection, row);
                 }
+                stored.add(row);
             } finally {
                 connection.setAutoCommit(before);
             }
@@ -128,7 +130,8 @@ public final class FenceGuard {
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
      * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if
      * this is called when the commit has begun, or beside a transaction of another database. Spring may make no later
-     * check then, so this one locks the row.
+     * check then, so this one locks the row. In MySQL and MariaDB, a token counts as new until this object has stored
+     * it, or found it with {@link #raise}.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
@@ -146,19 +149,24 @@ public final class FenceGuard {
         }
         if (!(boundConnection() instanceof ConnectionHolder holder)) {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
-                    + " transaction: define a FenceGuard bean for the DataSource of the transaction manager");
+                    + " transaction: define a FenceGuard bean for the DataSource of the transaction manager. JTA is"
+                    + " not supported");
         }
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
             var row = new GuardRow(connection, name, fencingToken);
-            var seen = row.look();
-            if (seen.isEmpty() || seen.getAsLong() < fencingToken) {
+            boolean mustLockFirst = stored.mayLack(row) && !LockedRow.isUpdated(dataSource, name) && !row.isReadOnly();
+            if (mustLockFirst || row.look().orElse(0) < fencingToken) {
                 row.raise();
+                stored.addAfterCommit(row);
                 LockedRow.note(dataSource, name);
             }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             if (holder.equals(ofCaller) && mayGoToAnotherTransaction(lastCheck)) {
-                lastCheck.beforeCommit(row.isReadOnly());
+                if (!row.isReadOnly()) {
+                    lastCheck.beforeCommit(false);
+                    TransactionSynchronizationManager.registerSynchronization(new RepeatedCheck(lastCheck));
+                }
                 return;
             }
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
@@ -233,6 +241,18 @@ public final class FenceGuard {
                 guard.inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }
+        }
+    }
+
+    /**
+     * Repeats an early check before the innermost transaction commits, which may be a read-only one of another
+     * database. In MySQL, a deadlock ends the lock of the early check, and a method that catches it can write again.
+     */
+    private record RepeatedCheck(BeforeCommit check) implements TransactionSynchronization {
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            check.beforeCommit(false);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.spring.fence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -67,7 +68,9 @@ final class GuardRow {
 
     private void store() throws SQLException {
         var dialect = Dialect.of(connection);
-        if (write(dialect.raise(), true) == 0) {
+        if (dialect == Dialect.MYSQL) {
+            write(dialect.insert(), false);
+        } else if (write(dialect.raise(), true) == 0) {
             var found = read(dialect.look());
             if (found.isEmpty()) {
                 insert(dialect);
@@ -217,6 +220,18 @@ final class GuardRow {
         }
     }
 
+    /** Identifies this token in this row, if the database is MySQL or MariaDB. */
+    Optional<StoredTokens.Key> keyInMySql() {
+        try {
+            return Dialect.of(connection) == Dialect.MYSQL
+                    ? Optional.of(new StoredTokens.Key(
+                            connection.getMetaData().getURL(), connection.getCatalog(), name, token))
+                    : Optional.empty();
+        } catch (SQLException failed) {
+            throw translated(failed);
+        }
+    }
+
     private interface Access {
         void run() throws SQLException;
     }
@@ -226,8 +241,13 @@ final class GuardRow {
         POSTGRESQL(" for share", " on conflict (name) do nothing"),
         /** H2 has no shared row locks. A second insert of the same row fails, but the transaction continues. */
         H2(" for update", ""),
-        /** Also MariaDB. {@code insert ignore} would keep a shared lock and could deadlock; this lock is exclusive. */
-        MYSQL(" lock in share mode", " on duplicate key update name = values(name)");
+        /**
+         * Also MariaDB. Its insert also replaces a smaller token. An update before it would lock the gap around a
+         * missing row, and so block other names.
+         */
+        MYSQL(" lock in share mode", " on duplicate key update"
+                + " raised_at = if(token < values(token), current_timestamp, raised_at),"
+                + " token = greatest(token, values(token))");
 
         private final String confirm;
         private final String insert;

@@ -242,7 +242,7 @@ final class JdbcCursor implements CausalCursor {
         if (!(TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder)) {
             throw new IllegalStateException("the cursor of " + reader.name() + " is in another DataSource than the"
                     + " transactions: define a CausalCursor bean for the DataSource of the transaction manager, or set"
-                    + " synod.client.listener.cursor=cluster");
+                    + " synod.client.listener.cursor=cluster. With JTA, only the latter works");
         }
     }
 

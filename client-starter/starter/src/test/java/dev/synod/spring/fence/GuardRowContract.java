@@ -112,6 +112,20 @@ abstract class GuardRowContract {
         assertThat(token()).isEqualTo(2);
     }
 
+    /** InnoDB locks the gap between two names if a statement looks for a row that is missing. */
+    @Test
+    void aNewRowDoesNotBlockItsNeighbour() throws SQLException {
+        try (var first = transaction(Connection.TRANSACTION_REPEATABLE_READ);
+                var second = transaction(Connection.TRANSACTION_REPEATABLE_READ)) {
+            soonTired(second);
+            new GuardRow(first, name + "-2", 1).raise();
+            new GuardRow(second, name, 2).raise();
+            second.commit();
+        }
+
+        assertThat(token()).isEqualTo(2);
+    }
+
     @Test
     void ofManyWhoRaiseTheFirstRowAtOnceTheLargestWins() {
         var tokens = IntStream.rangeClosed(1, 8).boxed().toList();
@@ -127,19 +141,24 @@ abstract class GuardRowContract {
     @Test
     void whoFoundNoRowRaisesTheOneThatAnotherInsertedMeanwhile() throws SQLException {
         try (var late = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            new GuardRow(afterItsFirstStatement(late, () -> guard.raise(name, 1)), name, 2).raise();
+            new GuardRow(beforeItsInsert(late, () -> guard.raise(name, 1)), name, 2).raise();
             late.commit();
         }
 
         assertThat(token()).isEqualTo(2);
     }
 
-    /** The same connection, which does {@code other} before it prepares its second statement. */
-    private static Connection afterItsFirstStatement(Connection connection, Runnable other) {
-        var prepared = new AtomicInteger();
+    /** After how many statements a transaction knows that it must insert the row. */
+    int statementsBeforeInsert() {
+        return 1;
+    }
+
+    /** The same connection, which does {@code other} after those statements. */
+    private Connection beforeItsInsert(Connection connection, Runnable other) {
+        var left = new AtomicInteger(statementsBeforeInsert());
         return (Connection) Proxy.newProxyInstance(
                 GuardRowContract.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, asked) -> {
-                    if (method.getName().equals("prepareStatement") && prepared.incrementAndGet() == 2) {
+                    if (method.getName().equals("prepareStatement") && left.getAndDecrement() == 0) {
                         other.run();
                     }
                     return method.invoke(connection, asked);

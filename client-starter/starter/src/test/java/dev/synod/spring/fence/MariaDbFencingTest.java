@@ -1,0 +1,176 @@
+package dev.synod.spring.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** InnoDB reads from a snapshot but updates the newest row, and a connection goes on after a deadlock. */
+@ExtendWith(MariaDb.class)
+@Timeout(120)
+class MariaDbFencingTest {
+
+    private final String name = "account-" + UUID.randomUUID();
+    private final DataSource database = MariaDb.shared();
+    private final JdbcTemplate jdbc = new JdbcTemplate(database);
+    private final FenceGuard guard = new FenceGuard(database);
+    private final TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database));
+
+    @BeforeEach
+    void createTables() {
+        new TableInitializer(database, DatabaseInitializationMode.ALWAYS, "fence").initializeDatabase();
+        jdbc.execute("create table if not exists account (name varchar(100) primary key, balance int)");
+        jdbc.update("insert into account values (?, 0)", name);
+    }
+
+    /** The earlier holder was paused after it had stored its token in its transaction, or after its last check. */
+    @ParameterizedTest(name = "its token was stored before: {0}")
+    @ValueSource(booleans = {false, true})
+    void aHolderSeesTheCommitForWhichItHasWaited(boolean wasStored) throws SQLException {
+        guard.raise(name, wasStored ? 6 : 5);
+
+        depositBehindAPausedHolder();
+
+        assertThat(balance()).isEqualTo(2);
+    }
+
+    @Test
+    void aTokenThatWasRolledBackIsStillNew() throws SQLException {
+        transaction.executeWithoutResult(status -> {
+            guard.guard(name, 7);
+            status.setRollbackOnly();
+        });
+
+        depositBehindAPausedHolder();
+
+        assertThat(balance()).isEqualTo(2);
+    }
+
+    private void depositBehindAPausedHolder() throws SQLException {
+        try (var paused = database.getConnection()) {
+            paused.setAutoCommit(false);
+            on(paused).update("update account set balance = 1 where name = ?", name);
+            guard.check(paused, name, 6);
+            var next = inThread(() -> fenced(7, this::deposit));
+            awaitBlockedTransaction();
+            paused.commit();
+            next.join();
+        }
+    }
+
+    @ParameterizedTest(name = "in a fenced transaction: {0}")
+    @ValueSource(booleans = {false, true})
+    void aHolderWhoseTokenWasStoredBeforeDoesNotBlockTheNext(boolean inTransaction) {
+        if (inTransaction) {
+            fenced(7, () -> {});
+        } else {
+            guard.raise(name, 7);
+        }
+
+        assertThatThrownBy(() -> fenced(7, this::depositAfterTheNextHolder))
+                .isInstanceOf(StaleFencingTokenException.class);
+        assertThat(balance()).isZero();
+    }
+
+    @Test
+    void aReadOnlyTransactionDoesNotLockTheRowOfAnotherProcess() {
+        new FenceGuard(database).raise(name, 7);
+        transaction.setReadOnly(true);
+
+        fenced(7, () -> assertThat(inThread(() -> guard.raise(name, 8))).succeedsWithin(Duration.ofSeconds(30)));
+    }
+
+    @Test
+    void aTransactionStoresItsTokenOnlyOnce() {
+        fenced(7, () -> {
+            var before = jdbc.queryForList("show session status like 'Com_insert'");
+            guard.guard(name, 7);
+            assertThat(jdbc.queryForList("show session status like 'Com_insert'")).isNotEmpty().isEqualTo(before);
+        });
+    }
+
+    /** The deadlock ends the lock on the guard row, which is taken at once beside another database. */
+    @ParameterizedTest(name = "the other transaction is inside: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStaleHolderThatHasCaughtADeadlockDoesNotCommit(boolean isOtherInside) {
+        var other = new TransactionTemplate(new JdbcTransactionManager(MariaDb.shared()));
+        other.setReadOnly(true);
+        var outer = isOtherInside ? transaction : other;
+        var inner = isOtherInside ? other : transaction;
+
+        assertThatThrownBy(() -> outer.executeWithoutResult(first -> inner.executeWithoutResult(second -> {
+                    guard.guard(name, 7);
+                    assertThatThrownBy(this::loseADeadlock).hasMessageContaining("Deadlock");
+                    depositAfterTheNextHolder();
+                })))
+                .isInstanceOf(StaleFencingTokenException.class);
+        assertThat(balance()).isZero();
+    }
+
+    /** InnoDB ends the transaction that has changed fewer rows. */
+    private void loseADeadlock() throws SQLException {
+        var lock = "select balance from account where name = ? for update";
+        try (var winner = database.getConnection()) {
+            winner.setAutoCommit(false);
+            IntStream.range(0, 50).forEach(row -> on(winner).update("insert into account values (?, 0)", name + row));
+            jdbc.queryForList(lock, name);
+            var waiting = inThread(() -> on(winner).queryForList(lock, name));
+            try {
+                jdbc.queryForList(lock, name + 0);
+            } finally {
+                waiting.join();
+            }
+        }
+    }
+
+    private void fenced(long token, Runnable work) {
+        transaction.executeWithoutResult(status -> {
+            guard.guard(name, token);
+            work.run();
+        });
+    }
+
+    private void depositAfterTheNextHolder() {
+        inThread(() -> guard.raise(name, 8)).join();
+        deposit();
+    }
+
+    private void deposit() {
+        jdbc.update("update account set balance = ? where name = ?", balance() + 1, name);
+    }
+
+    private int balance() {
+        return jdbc.queryForList("select balance from account where name = ?", Integer.class, name).get(0);
+    }
+
+    private void awaitBlockedTransaction() {
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> jdbc.queryForList("show engine innodb status").toString().contains("BEEN WAITING"));
+    }
+
+    private static JdbcTemplate on(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+    }
+
+    private static CompletableFuture<Void> inThread(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
+    }
+}

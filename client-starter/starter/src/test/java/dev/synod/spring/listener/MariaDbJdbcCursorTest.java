@@ -1,0 +1,15 @@
+package dev.synod.spring.listener;
+
+import dev.synod.spring.fence.MariaDb;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Cursors in MariaDB. */
+@ExtendWith(MariaDb.class)
+class MariaDbJdbcCursorTest extends JdbcCursorContract {
+
+    @Override
+    DataSource database() {
+        return MariaDb.shared();
+    }
+}
