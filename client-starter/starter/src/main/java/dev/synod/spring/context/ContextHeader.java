@@ -39,6 +39,10 @@ public final class ContextHeader {
         return known.isEmpty() ? Optional.empty() : Optional.of(known.toString());
     }
 
+    boolean hasHosts() {
+        return !hosts.isEmpty();
+    }
+
     /** Whether requests to this host carry the header, and its responses are accepted. */
     boolean tells(@Nullable String host) {
         return hosts.include(host);

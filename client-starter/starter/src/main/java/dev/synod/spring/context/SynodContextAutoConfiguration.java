@@ -3,6 +3,7 @@ package dev.synod.spring.context;
 import dev.synod.client.Events;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import jakarta.servlet.Filter;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -37,12 +38,17 @@ public final class SynodContextAutoConfiguration {
 
     @Bean
     RestClientCustomizer synodRestClientCustomizer(ContextHeader header) {
-        return client -> client.requestInterceptor(new ContextInterceptor(header));
+        return client -> interceptor(header).ifPresent(client::requestInterceptor);
     }
 
     @Bean
     RestTemplateCustomizer synodRestTemplateCustomizer(ContextHeader header) {
-        return client -> client.getInterceptors().add(new ContextInterceptor(header));
+        return client -> interceptor(header).ifPresent(client.getInterceptors()::add);
+    }
+
+    /** Only if it is needed: with an interceptor, Spring keeps the whole body of each request in memory. */
+    private static Optional<ContextInterceptor> interceptor(ContextHeader header) {
+        return Optional.of(header).filter(ContextHeader::hasHosts).map(ContextInterceptor::new);
     }
 
     /** For received servlet requests. */

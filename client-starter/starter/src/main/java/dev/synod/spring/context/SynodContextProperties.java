@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether HTTP requests, HTTP responses and Kafka records carry the sender's causal context.
  * @param hosts Hosts to exchange the header Synod-Context with; no others. A name, such as shop.internal, includes the
  *     names below it, but matches only requests sent to it. An address or a network, such as 10.0.0.0/8, also matches
- *     requests received from it.
+ *     requests received from it. With any host, the RestClients and RestTemplates that Spring Boot builds keep each
+ *     request's body in memory: use RestClient.create() for large uploads.
  */
 @ConfigurationProperties("synod.client.context")
 public record SynodContextProperties(

@@ -72,6 +72,10 @@ final class TrustedHosts {
         }
     }
 
+    boolean isEmpty() {
+        return names.isEmpty() && networks.isEmpty();
+    }
+
     /** Whether a request to this host, as written in its URI, goes to a trusted host. */
     boolean include(@Nullable String host) {
         if (host == null) {

@@ -128,6 +128,15 @@ class ContextClientsTest {
         assertThat(CausalContextHolder.current()).isEqualTo(MINE);
     }
 
+    /** With any interceptor, Spring collects the whole body before it sends a request. */
+    @Test
+    void withoutHostsAnUploadIsNotKeptInMemory() {
+        runner.withPropertyValues("synod.client.context.hosts=").run(context -> {
+            assertThat(context.getBean(RestTemplateBuilder.class).build().getInterceptors()).isEmpty();
+            context.getBean(RestClient.Builder.class).requestInterceptors(all -> assertThat(all).isEmpty());
+        });
+    }
+
     @Test
     void aHostMayBeNamedByItsAddress() {
         var header = new ContextHeader(List.of("10.0.0.0/8", "fd00::/8"));
