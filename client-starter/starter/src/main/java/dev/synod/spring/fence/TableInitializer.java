@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.MetaDataAccessException;
 
@@ -16,6 +17,16 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
     /** @param folder the scripts' folder: {@code fence} or {@code listener} */
     public TableInitializer(DataSource dataSource, DatabaseInitializationMode mode, String folder) {
         super(dataSource, settings(dataSource, mode, folder));
+    }
+
+    /** Tries twice: in PostgreSQL, "if not exists" fails if another process creates the table at the same time. */
+    @Override
+    public boolean initializeDatabase() {
+        try {
+            return super.initializeDatabase();
+        } catch (ScriptStatementFailedException perhapsCreated) {
+            return super.initializeDatabase();
+        }
     }
 
     private static DatabaseInitializationSettings settings(

@@ -1,7 +1,18 @@
 package dev.synod.spring.fence;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ScriptUtils;
 
 /** Guard rows in PostgreSQL. */
 class PostgresGuardRowTest extends GuardRowContract {
@@ -14,5 +25,23 @@ class PostgresGuardRowTest extends GuardRowContract {
     @Override
     List<String> soonTired() {
         return List.of("set lock_timeout = '50ms'");
+    }
+
+    /** "If not exists" does not see a table that another transaction is creating. */
+    @Test
+    void twoProcessesCanCreateTheTableAtOnce() throws SQLException {
+        var jdbc = new JdbcTemplate(database());
+        jdbc.execute("drop table synod_fence");
+        try (var first = database().getConnection()) {
+            first.setAutoCommit(false);
+            ScriptUtils.executeSqlScript(first, new ClassPathResource("schema-postgresql.sql", FenceGuard.class));
+            var second = CompletableFuture.supplyAsync(
+                    new TableInitializer(database(), DatabaseInitializationMode.ALWAYS, "fence")::initializeDatabase);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> !jdbc.queryForList("select pid from pg_locks where not granted").isEmpty());
+            first.commit();
+
+            assertThat(second).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
+        }
     }
 }
