@@ -18,6 +18,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * Compares the fencing tokens of a request with the guard rows before the request is handled. Answers 412 if a token is
  * stale, also if the handler finds that out later, and 400 if the header is invalid. A larger token than the known one
  * is stored as the new largest, so only let callers through that may hold the lock.
+ *
+ * <p>That alone does not stop a slow request which a newer holder's request overtakes. So a handler that writes must
+ * call {@link #guard} in its transaction.
  */
 public final class FenceFilter extends OncePerRequestFilter {
 
@@ -26,10 +29,27 @@ public final class FenceFilter extends OncePerRequestFilter {
 
     private static final Pattern TOKEN = Pattern.compile("[1-9][0-9]{0,17}");
 
+    /** The request's attribute with the check of its tokens. */
+    private static final String CHECK = FenceFilter.class.getName() + ".CHECK";
+
     private final Supplier<FenceGuard> guard;
 
     public FenceFilter(Supplier<FenceGuard> guard) {
         this.guard = guard;
+    }
+
+    /**
+     * Lets the current transaction commit only if the request's tokens are still current then, as
+     * {@link FenceGuard#guard} does. Does nothing for a request without the header.
+     *
+     * @throws StaleFencingTokenException if a token is stale; also thrown by the commit
+     * @throws IllegalStateException if the request has not passed this filter, or has tokens but no transaction
+     */
+    public static void guard(HttpServletRequest request) {
+        if (!(request.getAttribute(CHECK) instanceof Runnable check)) {
+            throw new IllegalStateException("no FenceFilter has seen this request: set synod.client.fence.filter=true");
+        }
+        check.run();
     }
 
     @Override
@@ -44,6 +64,7 @@ public final class FenceFilter extends OncePerRequestFilter {
         }
         try {
             tokens.forEach(guard.get()::raise);
+            request.setAttribute(CHECK, (Runnable) () -> tokens.forEach(guard.get()::guard));
             chain.doFilter(request, response);
         } catch (StaleFencingTokenException stale) {
             refuse(response, stale);

@@ -7,28 +7,34 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.util.OptionalLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.http.HttpMethod;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Is a request under a stale token refused before anything is done, and every other let through? */
 class FenceFilterTest {
 
-    private final FenceGuard guard = new FenceGuard(database());
+    private final DataSource database = database();
+    private final FenceGuard guard = new FenceGuard(database);
     private final FenceFilter filter = new FenceFilter(() -> guard);
     private int handled;
 
@@ -111,6 +117,28 @@ class FenceFilterTest {
                     throw new ServletException("another");
                 }))
                 .hasMessage("another");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 200, 1", "8, 412, 0"})
+    void aHandlerCommitsUnlessANewerHolderHasOvertakenIt(long meanwhile, int status, int rows) throws Exception {
+        var jdbc = new JdbcTemplate(database);
+        jdbc.execute("create table payout (amount int)");
+        var transaction = new TransactionTemplate(new JdbcTransactionManager(database));
+        FilterChain handler = (request, response) -> transaction.executeWithoutResult(work -> {
+            FenceFilter.guard((HttpServletRequest) request);
+            guard.raise("ledger", meanwhile);
+            jdbc.update("insert into payout values (1)");
+        });
+
+        assertThat(answer(handler, "account=1, ledger=7").getStatus()).isEqualTo(status);
+        assertThat(jdbc.queryForList("select amount from payout")).hasSize(rows);
+    }
+
+    @Test
+    void aHandlerWithoutTheFilterIsNotLeftUnprotected() {
+        assertThatThrownBy(() -> FenceFilter.guard(new MockHttpServletRequest()))
+                .hasMessageContaining("synod.client.fence.filter=true");
     }
 
     @Test
