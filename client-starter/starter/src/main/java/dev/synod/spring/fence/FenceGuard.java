@@ -117,6 +117,7 @@ public final class FenceGuard {
 
     /**
      * Checks a token without Spring's transactions. Call it in the transaction of the work, just before the commit.
+     * Call {@link #raise} before that transaction: in MySQL and MariaDB, a missing row blocks other new names.
      *
      * @throws StaleFencingTokenException if the row has a larger token: roll back
      * @throws ConcurrencyFailureException if the database cannot tell: roll back, and start again with {@link #raise}
@@ -155,18 +156,17 @@ public final class FenceGuard {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
             var row = new GuardRow(connection, name, fencingToken);
-            boolean mustLockFirst = stored.mayLack(row) && !LockedRow.isUpdated(dataSource, name) && !row.isReadOnly();
-            if (mustLockFirst || row.look().orElse(0) < fencingToken) {
-                row.raise();
-                stored.addAfterCommit(row);
-                LockedRow.note(dataSource, name);
-            }
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
-            if (holder.equals(ofCaller) && mayGoToAnotherTransaction(lastCheck)) {
-                if (!row.isReadOnly()) {
-                    lastCheck.beforeCommit(false);
-                    TransactionSynchronizationManager.registerSynchronization(new RepeatedCheck(lastCheck));
+            boolean isAcross = holder.equals(ofCaller) && mayGoToAnotherTransaction(lastCheck);
+            if (stored.mustStoreFirst(row, lastCheck.isolation()) || row.look().orElse(0) < fencingToken) {
+                row.raise();
+                LockedRow.note(dataSource, name);
+                if (!isAcross) {
+                    stored.addAfterCommit(row);
                 }
+            }
+            if (isAcross) {
+                checkEarly(row, lastCheck, holder);
                 return;
             }
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
@@ -174,6 +174,15 @@ public final class FenceGuard {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
+    }
+
+    private static void checkEarly(GuardRow row, BeforeCommit check, ConnectionHolder transaction) {
+        if (!row.isReadOnly()) {
+            check.beforeCommit(false);
+            if (row.keyInMySql().isPresent()) {
+                TransactionSynchronizationManager.registerSynchronization(new RepeatedCheck(check, transaction));
+            }
+        }
     }
 
     /** False if a method that began the current transaction has added the same check. */
@@ -248,11 +257,17 @@ public final class FenceGuard {
      * Repeats an early check before the innermost transaction commits, which may be a read-only one of another
      * database. In MySQL, a deadlock ends the lock of the early check, and a method that catches it can write again.
      */
-    private record RepeatedCheck(BeforeCommit check) implements TransactionSynchronization {
+    private record RepeatedCheck(BeforeCommit check, ConnectionHolder transaction)
+            implements TransactionSynchronization {
 
         @Override
         public void beforeCommit(boolean readOnly) {
-            check.beforeCommit(false);
+            try {
+                check.beforeCommit(false);
+            } catch (RuntimeException failed) {
+                transaction.setRollbackOnly(); // the exception may end only the other transaction
+                throw failed;
+            }
         }
     }
 }

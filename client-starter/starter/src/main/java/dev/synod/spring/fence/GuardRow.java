@@ -180,7 +180,7 @@ final class GuardRow {
             return new InvalidDataAccessResourceUsageException(
                     "the table synod_fence is missing or has other columns: set"
                             + " synod.client.fence.initialize=always, or create it with"
-                            + " dev/synod/spring/fence/schema-*.sql",
+                            + " dev/synod/spring/fence/schema-*.sql. If it exists, grant SELECT, INSERT and UPDATE",
                     failed);
         }
         if (READ_ONLY_TRANSACTION.equals(failed.getSQLState())) {

@@ -42,13 +42,6 @@ final class LockedRow implements TransactionSynchronization {
                 new LockedRow(new Key(database, name), OptionalLong.of(token)));
     }
 
-    /** Whether the current transaction has updated the row, and still locks it. */
-    static boolean isUpdated(DataSource database, String name) {
-        var key = new Key(database, name);
-        return TransactionSynchronizationManager.getSynchronizations().stream().anyMatch(listener ->
-                listener instanceof LockedRow row && row.key.equals(key) && row.isLocked && row.sharedWith.isEmpty());
-    }
-
     /** @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token */
     static void requireNotSuspended(DataSource database, String name, long token) {
         if (TransactionSynchronizationManager.getResource(new Key(database, name)) instanceof LockedRow row

@@ -1,7 +1,13 @@
 package dev.synod.spring.fence;
 
-import dev.synod.spring.transaction.TransactionEnd;
+import java.sql.Connection;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ConcurrentLruCache;
 
 /**
@@ -13,7 +19,7 @@ import org.springframework.util.ConcurrentLruCache;
  */
 final class StoredTokens {
 
-    /** A forgotten token only makes one more transaction lock its row. */
+    /** A forgotten token counts as new: transactions lock its row until one of them has committed. */
     private static final int MOST = 10_000;
 
     /** A {@code get} adds its key, or keeps it longer. */
@@ -22,9 +28,16 @@ final class StoredTokens {
     /** Has the database too, since a routing DataSource has several. */
     record Key(@Nullable String url, @Nullable String catalog, String name, long token) {}
 
-    /** Whether the row is in MySQL or MariaDB, and may lack its token. */
-    boolean mayLack(GuardRow row) {
-        return row.keyInMySql().filter(key -> !(known.contains(key) && known.get(key))).isPresent();
+    /** Whether a read of the row would fix a snapshot in MySQL or MariaDB, and the row may lack its token. */
+    boolean mustStoreFirst(GuardRow row, int isolation) {
+        return isolation > Connection.TRANSACTION_READ_COMMITTED
+                && row.keyInMySql().filter(key -> !isKnown(key)).isPresent()
+                && !row.isReadOnly();
+    }
+
+    private boolean isKnown(Key key) {
+        return (known.contains(key) && known.get(key))
+                || pending().filter(own -> own.keys.contains(key)).isPresent();
     }
 
     void add(GuardRow row) {
@@ -33,10 +46,53 @@ final class StoredTokens {
 
     /** Adds the token if the current transaction, which has stored it, commits. */
     void addAfterCommit(GuardRow row) {
-        row.keyInMySql().ifPresent(key -> TransactionEnd.afterCompletion(status -> {
-            if (status == TransactionEnd.Status.COMMITTED) {
-                known.get(key);
-            }
-        }));
+        row.keyInMySql().ifPresent(key -> pending().orElseGet(this::begin).keys.add(key));
+    }
+
+    private Optional<Pending> pending() {
+        return Optional.ofNullable((Pending) TransactionSynchronizationManager.getResource(this));
+    }
+
+    private Pending begin() {
+        var pending = new Pending();
+        TransactionSynchronizationManager.registerSynchronization(pending);
+        pending.resume();
+        return pending;
+    }
+
+    /** The tokens that one transaction has stored. The first listener of its commit: others may make fenced calls. */
+    private final class Pending implements TransactionSynchronization {
+
+        private final Set<Key> keys = new HashSet<>();
+
+        @Override
+        public int getOrder() {
+            return Ordered.HIGHEST_PRECEDENCE;
+        }
+
+        @Override
+        public void resume() {
+            TransactionSynchronizationManager.bindResource(StoredTokens.this, this);
+        }
+
+        @Override
+        public void suspend() {
+            TransactionSynchronizationManager.unbindResourceIfPossible(StoredTokens.this);
+        }
+
+        @Override
+        public void savepointRollback(Object savepoint) {
+            keys.clear();
+        }
+
+        @Override
+        public void afterCommit() {
+            keys.forEach(known::get);
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            suspend();
+        }
     }
 }

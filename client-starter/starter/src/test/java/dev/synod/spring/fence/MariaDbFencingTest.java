@@ -21,6 +21,9 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** InnoDB reads from a snapshot but updates the newest row, and a connection goes on after a deadlock. */
@@ -33,6 +36,7 @@ class MariaDbFencingTest {
     private final JdbcTemplate jdbc = new JdbcTemplate(database);
     private final FenceGuard guard = new FenceGuard(database);
     private final TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(database));
+    private final TransactionTemplate other = new TransactionTemplate(new JdbcTransactionManager(MariaDb.shared()));
 
     @BeforeEach
     void createTables() {
@@ -52,10 +56,11 @@ class MariaDbFencingTest {
         assertThat(balance()).isEqualTo(2);
     }
 
-    @Test
-    void aTokenThatWasRolledBackIsStillNew() throws SQLException {
+    @ParameterizedTest(name = "around a commit of another database: {0}")
+    @ValueSource(booleans = {false, true})
+    void aTokenThatWasRolledBackIsStillNew(boolean isAroundOther) throws SQLException {
         transaction.executeWithoutResult(status -> {
-            guard.guard(name, 7);
+            (isAroundOther ? other : transaction).executeWithoutResult(inner -> guard.guard(name, 7));
             status.setRollbackOnly();
         });
 
@@ -111,7 +116,6 @@ class MariaDbFencingTest {
     @ParameterizedTest(name = "the other transaction is inside: {0}")
     @ValueSource(booleans = {false, true})
     void aStaleHolderThatHasCaughtADeadlockDoesNotCommit(boolean isOtherInside) {
-        var other = new TransactionTemplate(new JdbcTransactionManager(MariaDb.shared()));
         other.setReadOnly(true);
         var outer = isOtherInside ? transaction : other;
         var inner = isOtherInside ? other : transaction;
@@ -123,6 +127,46 @@ class MariaDbFencingTest {
                 })))
                 .isInstanceOf(StaleFencingTokenException.class);
         assertThat(balance()).isZero();
+    }
+
+    @Test
+    void aCallerCannotCommitByCatchingTheFailureOfTheOtherTransaction() {
+        Runnable stale = () -> other.executeWithoutResult(inner -> {
+            guard.guard(name, 7);
+            assertThatThrownBy(this::loseADeadlock).hasMessageContaining("Deadlock");
+            depositAfterTheNextHolder();
+        });
+
+        assertThatThrownBy(() -> transaction.executeWithoutResult(
+                        outer -> assertThatThrownBy(stale::run).isInstanceOf(StaleFencingTokenException.class)))
+                .isInstanceOf(UnexpectedRollbackException.class);
+        assertThat(balance()).isZero();
+    }
+
+    @Test
+    void withReadCommittedATokenOfAnotherProcessLocksNoRow() {
+        new FenceGuard(database).raise(name, 7);
+        transaction.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+
+        fenced(7, this::depositInANewTransaction);
+
+        assertThat(balance()).isOne();
+    }
+
+    @Test
+    void theListenersOfACommitFindItsTokenStored() {
+        transaction.executeWithoutResult(status -> {
+            FencedCommitTest.Step.AFTER_COMMIT.add(() -> fenced(7, this::depositInANewTransaction));
+            guard.guard(name, 7);
+        });
+
+        assertThat(balance()).isOne();
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    }
+
+    private void depositInANewTransaction() {
+        transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        fenced(7, this::deposit);
     }
 
     /** InnoDB ends the transaction that has changed fewer rows. */
