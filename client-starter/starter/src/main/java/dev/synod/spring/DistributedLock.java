@@ -50,6 +50,9 @@ import org.springframework.core.annotation.AliasFor;
  * Transactions that Spring does not manage, as with {@code Connection.setAutoCommit(false)}, are not seen. Nor are
  * those of Kafka, JMS or RabbitMQ alone: the lock is released before they commit.
  *
+ * <p>With JPA, set {@code spring.jpa.open-in-view=false}, or use {@code @Version}. Otherwise a web request keeps the
+ * entities that it has loaded, also under an earlier lock, and can overwrite what other holders have written since.
+ *
  * <p>Take one lock either always inside a caller's transaction, or never. Otherwise the callers that wait for it can
  * have all connections of the pool, while its holder waits for one. That too lasts until {@link #waitAtMost}.
  *

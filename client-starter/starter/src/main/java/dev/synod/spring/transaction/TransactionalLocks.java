@@ -37,27 +37,30 @@ public final class TransactionalLocks implements Locks {
     /** The holds of all threads. */
     private final Set<SharedHold> granted;
 
-    private TransactionalLocks(Locks locks, Object cluster, Set<SharedHold> granted) {
+    private final OpenInViewWarning openInView;
+
+    private TransactionalLocks(Locks locks, Object cluster, Set<SharedHold> granted, OpenInViewWarning openInView) {
         this.locks = locks;
         this.cluster = cluster;
         this.granted = granted;
+        this.openInView = openInView;
     }
 
     /** These locks, kept until the transaction has ended. */
     public static TransactionalLocks of(Locks locks) {
         return locks instanceof TransactionalLocks already
                 ? already
-                : new TransactionalLocks(locks, locks, ConcurrentHashMap.newKeySet());
+                : new TransactionalLocks(locks, locks, ConcurrentHashMap.newKeySet(), new OpenInViewWarning());
     }
 
     /** The same with other locks behind them, for example observed ones. */
     public TransactionalLocks behind(UnaryOperator<Locks> wrapper) {
-        return new TransactionalLocks(wrapper.apply(locks), cluster, granted);
+        return new TransactionalLocks(wrapper.apply(locks), cluster, granted, openInView);
     }
 
     @Override
     public TransactionalLocks writtenAs(String template) {
-        return new TransactionalLocks(locks.writtenAs(template), cluster, granted);
+        return new TransactionalLocks(locks.writtenAs(template), cluster, granted, openInView);
     }
 
     /**
@@ -125,6 +128,9 @@ public final class TransactionalLocks implements Locks {
     private Optional<LockUse> take(
             SortedSet<String> names, LockOptions options, Duration wait, boolean isOfCall) {
         TransactionEnd.requireKnown();
+        if (options.mode() == Mode.EXCLUSIVE) {
+            openInView.check(names);
+        }
         long deadline = System.nanoTime() + Timers.finite(wait).toNanos();
         var parts = new ArrayList<SharedHold>();
         var missing = new TreeSet<>(names);
