@@ -43,13 +43,21 @@ public final class FenceFilter extends OncePerRequestFilter {
      * {@link FenceGuard#guard} does. Does nothing for a request without the header.
      *
      * @throws StaleFencingTokenException if a token is stale; also thrown by the commit
-     * @throws IllegalStateException if the request has not passed this filter, or has tokens but no transaction
+     * @throws IllegalStateException if the request has tokens, but no transaction, or has not passed this filter
      */
     public static void guard(HttpServletRequest request) {
-        if (!(request.getAttribute(CHECK) instanceof Runnable check)) {
-            throw new IllegalStateException("no FenceFilter has seen this request: set synod.client.fence.filter=true");
+        if (request.getAttribute(CHECK) instanceof Runnable check) {
+            check.run();
+        } else if (request.getHeader(HEADER) != null) {
+            throw new IllegalStateException("no FenceFilter has seen this request: set synod.client.fence.filter=true,"
+                    + " and leave synod.client.enabled true");
         }
-        check.run();
+    }
+
+    /** The failure of an asynchronous handler comes with a second dispatch. */
+    @Override
+    protected boolean shouldNotFilterAsyncDispatch() {
+        return false;
     }
 
     @Override
@@ -63,7 +71,9 @@ public final class FenceFilter extends OncePerRequestFilter {
             return;
         }
         try {
-            tokens.forEach(guard.get()::raise);
+            if (!isAsyncDispatch(request)) {
+                tokens.forEach(guard.get()::raise);
+            }
             request.setAttribute(CHECK, (Runnable) () -> tokens.forEach(guard.get()::guard));
             chain.doFilter(request, response);
         } catch (StaleFencingTokenException stale) {

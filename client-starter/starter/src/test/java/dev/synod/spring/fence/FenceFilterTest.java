@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
+import java.util.List;
 import java.util.OptionalLong;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -137,8 +139,27 @@ class FenceFilterTest {
 
     @Test
     void aHandlerWithoutTheFilterIsNotLeftUnprotected() {
-        assertThatThrownBy(() -> FenceFilter.guard(new MockHttpServletRequest()))
-                .hasMessageContaining("synod.client.fence.filter=true");
+        var request = new MockHttpServletRequest();
+        FenceFilter.guard(request);
+        request.addHeader(FenceFilter.HEADER, "ledger=7");
+
+        assertThatThrownBy(() -> FenceFilter.guard(request)).hasMessageContaining("synod.client.fence.filter=true");
+    }
+
+    /** A handler that has committed must not get 412 because a newer holder came before its answer. */
+    @Test
+    void anAsynchronousHandlerGets412OnlyForItsOwnFailure() throws Exception {
+        var request = new MockHttpServletRequest();
+        request.setDispatcherType(DispatcherType.ASYNC);
+        request.addHeader(FenceFilter.HEADER, "ledger=7");
+        var committed = new MockHttpServletResponse();
+        var refused = new MockHttpServletResponse();
+        guard.raise("ledger", 8);
+
+        filter.doFilter(request, committed, (same, response) -> {});
+        filter.doFilter(request, refused, (same, response) -> guard.raise("ledger", 7));
+
+        assertThat(List.of(committed.getStatus(), refused.getStatus())).containsExactly(200, 412);
     }
 
     @Test
