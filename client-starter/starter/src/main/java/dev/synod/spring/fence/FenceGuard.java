@@ -131,8 +131,10 @@ public final class FenceGuard {
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
      * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if
      * this is called when the commit has begun, or beside a transaction of another database. Spring may make no later
-     * check then, so this one locks the row. In MySQL and MariaDB, a token counts as new until this object has stored
-     * it, or found it with {@link #raise}.
+     * check then, so this one locks the row.
+     *
+     * <p>In MySQL and MariaDB, a token counts as new unless this object remembers it. So call {@link #raise} on it
+     * first, or use READ COMMITTED: otherwise threads with one token can deadlock.
      *
      * @throws StaleFencingTokenException if the row has a larger token; also thrown by the commit
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token

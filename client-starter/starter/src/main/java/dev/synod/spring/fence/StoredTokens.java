@@ -81,13 +81,8 @@ final class StoredTokens {
         }
 
         @Override
-        public void savepointRollback(Object savepoint) {
-            keys.clear();
-        }
-
-        @Override
         public void afterCommit() {
-            keys.forEach(known::get);
+            keys.forEach(known::get); // after a rollback to a savepoint, the last check has stored them again
         }
 
         @Override

@@ -85,7 +85,10 @@ class MariaDbFencingTest {
     @ValueSource(booleans = {false, true})
     void aHolderWhoseTokenWasStoredBeforeDoesNotBlockTheNext(boolean inTransaction) {
         if (inTransaction) {
-            fenced(7, () -> {});
+            transaction.executeWithoutResult(status -> {
+                guard.guard(name, 7);
+                status.rollbackToSavepoint(status.createSavepoint());
+            });
         } else {
             guard.raise(name, 7);
         }
