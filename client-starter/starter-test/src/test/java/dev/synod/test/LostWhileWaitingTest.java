@@ -102,9 +102,13 @@ class LostWhileWaitingTest {
     }
 
     private CompletableFuture<String> signWhileDeposed(boolean isReactive) {
-        return isReactive
-                ? waiting(() -> books.signLater(null).toFuture(), this::depose).join()
-                : waiting(() -> books.sign(null), this::depose);
+        if (!isReactive) {
+            return waiting(() -> books.sign(null), this::depose);
+        }
+        var result = new CompletableFuture<String>();
+        waiting(() -> books.signLater(null).subscribe(result::complete, result::completeExceptionally), this::depose)
+                .join();
+        return result;
     }
 
     @ParameterizedTest(name = "reactive: {0}")
