@@ -29,7 +29,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
-import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -99,7 +98,7 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
         return !AnnotationUtils.isCandidateClass(target, advice.annotations())
                 ? Map.of()
                 : annotated.computeIfAbsent(target, type -> {
-                    var methods = MethodIntrospector.selectMethods(type, this::annotationsOf);
+                    var methods = BeanMethods.select(type, this::annotationsOf);
                     if (!methods.isEmpty()) {
                         methods.keySet().forEach(AnnotationValidator::requireOverridable);
                         SelfInvocationCheck.requireNone(type, methods);

@@ -16,6 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -23,14 +24,19 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.util.ClassUtils;
 
 /** Configures fencing in the application's database, if it has one. */
 @AutoConfiguration(
@@ -38,6 +44,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
             "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
             "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
         })
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({ConnectionHolder.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean(DataSource.class)
 @Conditional(OnSynodEnabled.class)
@@ -80,9 +87,24 @@ public final class SynodFenceAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(DataSource.class)
     @ConditionalOnMissingBean(name = "synodFenceTableInitializer")
+    @Conditional(MayCreateTable.class)
     @Lazy(false)
     TableInitializer synodFenceTableInitializer(DataSource dataSource, SynodFenceProperties properties) {
         return new TableInitializer(dataSource, properties.initialize(), "fence");
+    }
+
+    /** Leaves a needless initializer out: it connects at the start, and each {@code JdbcTemplate} depends on it. */
+    static final class MayCreateTable implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
+            var binder = Binder.get(context.getEnvironment());
+            return switch (binder.bindOrCreate("synod.client.fence", SynodFenceProperties.class).initialize()) {
+                case ALWAYS -> true;
+                case EMBEDDED -> ClassUtils.isPresent("org.h2.Driver", context.getClassLoader()); // the only script
+                case NEVER -> false;
+            };
+        }
     }
 
     /** Checks fencing tokens in HTTP requests. */

@@ -6,6 +6,7 @@ import jakarta.servlet.Filter;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,6 +26,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 
 /** Configures how applications send each other their causal context. */
 @AutoConfiguration(after = SynodAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnBean(Events.class)
 @ConditionalOnBooleanProperty(name = "synod.client.context.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(SynodContextProperties.class)

@@ -44,8 +44,8 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
         try {
             return JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getDatabaseProductName)
                     .toLowerCase(Locale.ROOT);
-        } catch (MetaDataAccessException unreachable) {
-            // The first statement on a missing table will report it.
+        } catch (MetaDataAccessException | RuntimeException unreachable) {
+            // A routing DataSource may need a tenant. The first statement on a missing table will report it.
             return "unknown";
         }
     }

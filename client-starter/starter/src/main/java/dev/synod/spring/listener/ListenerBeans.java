@@ -7,6 +7,7 @@ import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MisusedAnnotationException;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -58,10 +58,7 @@ final class ListenerBeans implements SmartInitializingSingleton {
     }
 
     private void look(String bean, Class<?> target) {
-        MethodIntrospector.selectMethods(
-                        target,
-                        (Method method) ->
-                                AnnotatedElementUtils.findMergedAnnotation(method, CausalListener.class))
+        BeanMethods.select(target, method -> AnnotatedElementUtils.findMergedAnnotation(method, CausalListener.class))
                 .forEach((method, annotation) -> found.add(listener(bean, target, method, annotation)));
     }
 

@@ -13,12 +13,14 @@ import io.micrometer.tracing.Tracer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Configures observations if the application has an {@code ObservationRegistry}, and meters if it has Micrometer. */
@@ -26,6 +28,7 @@ import org.springframework.util.function.SingletonSupplier;
         after = SynodAutoConfiguration.class,
         afterName =
                 "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnBean({SynodSession.class, Elections.class})
 public final class SynodObservationAutoConfiguration {
 
