@@ -148,7 +148,8 @@ public final class FenceGuard {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
-                    + " put @Transactional on the method, or call it in a TransactionTemplate");
+                    + " put @Transactional on the method, or call it in a TransactionTemplate. Its transaction"
+                    + " manager must be that of the database, and not Kafka's");
         }
         if (!(boundConnection() instanceof ConnectionHolder holder)) {
             throw new IllegalStateException("the guard row of " + name + " is in another DataSource than the current"
