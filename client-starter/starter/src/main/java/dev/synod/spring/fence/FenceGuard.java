@@ -160,13 +160,15 @@ public final class FenceGuard {
         inTransaction(connection -> {
             var row = new GuardRow(connection, name, fencingToken);
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
-            boolean isAcross = holder.equals(ofCaller) && mayGoToAnotherTransaction(lastCheck);
+            boolean hasJoined = holder.equals(ofCaller);
+            boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
             if (stored.mustStoreFirst(row, lastCheck.isolation()) || row.look().orElse(0) < fencingToken) {
                 row.raise();
                 LockedRow.note(dataSource, name);
-                if (!isAcross) {
-                    stored.addAfterCommit(row);
-                }
+                // In both cases, the commit that Spring reports may not be that of this connection.
+                row.keyInMySql()
+                        .filter(key -> !isAcross && !(hasJoined && ListenerPhase.isAfterCompletion()))
+                        .ifPresent(stored::addAfterCommit);
             }
             if (isAcross) {
                 checkEarly(row, lastCheck, holder);
@@ -179,12 +181,19 @@ public final class FenceGuard {
         });
     }
 
-    private static void checkEarly(GuardRow row, BeforeCommit check, ConnectionHolder transaction) {
+    private void checkEarly(GuardRow row, BeforeCommit check, ConnectionHolder transaction) {
         if (!row.isReadOnly()) {
             check.beforeCommit(false);
-            if (row.keyInMySql().isPresent()) {
-                TransactionSynchronizationManager.registerSynchronization(new RepeatedCheck(check, transaction));
-            }
+            TransactionSynchronizationManager.registerSynchronization(
+                    new RepeatedCheck(check, row.keyInMySql().isPresent(), () -> setRollbackOnly(transaction)));
+        }
+    }
+
+    /** The transaction managers for JDBC and for JPA read different flags. */
+    private void setRollbackOnly(ConnectionHolder transaction) {
+        transaction.setRollbackOnly();
+        if (HAS_JPA) {
+            JpaConnection.setRollbackOnly(this::isIn);
         }
     }
 
@@ -252,24 +261,6 @@ public final class FenceGuard {
             if (!readOnly) {
                 guard.inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
-            }
-        }
-    }
-
-    /**
-     * Repeats an early check before the innermost transaction commits, which may be a read-only one of another
-     * database. In MySQL, a deadlock ends the lock of the early check, and a method that catches it can write again.
-     */
-    private record RepeatedCheck(BeforeCommit check, ConnectionHolder transaction)
-            implements TransactionSynchronization {
-
-        @Override
-        public void beforeCommit(boolean readOnly) {
-            try {
-                check.beforeCommit(false);
-            } catch (RuntimeException failed) {
-                transaction.setRollbackOnly(); // the exception may end only the other transaction
-                throw failed;
             }
         }
     }

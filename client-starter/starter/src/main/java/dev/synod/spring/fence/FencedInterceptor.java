@@ -68,13 +68,12 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             lease.requireValid();
             CurrentLease.requireEnclosingValid();
             var method = method(call);
-            var guard = guards.of(method, type(call));
-            var ofCaller = guard.boundConnection();
+            var ofCaller = guards.of(method, type(call)).boundConnection();
             ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, ofCaller);
             // While the thread's transaction is read-only, a routing DataSource may choose a standby.
             if ((ofCaller == null && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
                     || !TransactionSynchronizationManager.isActualTransactionActive()) {
-                explained(lease, () -> guard.raise(names.of(method, call.getArguments(), lease), lease.fencingToken()));
+                explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
             }
             return call.proceed();
         }

@@ -1,10 +1,12 @@
 package dev.synod.spring.fence;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityTransaction;
 import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -21,15 +23,8 @@ final class JpaConnection {
 
     /** Runs the work on that connection to this database. Returns false if there is none, or it is in a transaction. */
     static boolean lend(Predicate<DataSource> isDatabase, Consumer<Connection> work) {
-        for (var bound : TransactionSynchronizationManager.getResourceMap().entrySet()) {
-            if (bound.getKey() instanceof EntityManagerFactoryInfo factory
-                    && Optional.ofNullable(factory.getDataSource()).filter(isDatabase).isPresent()
-                    && bound.getValue() instanceof EntityManagerHolder holder
-                    && !holder.getEntityManager().isJoinedToTransaction()) {
-                return lend(holder.getEntityManager(), work);
-            }
-        }
-        return false;
+        var idle = entityManagers(isDatabase).filter(entities -> !entities.isJoinedToTransaction()).findFirst();
+        return idle.isPresent() && lend(idle.get(), work);
     }
 
     private static boolean lend(EntityManager entities, Consumer<Connection> work) {
@@ -49,5 +44,23 @@ final class JpaConnection {
             throw failed;
         }
         return outcome.equals(true);
+    }
+
+    /** Marks the thread's JPA transaction in this database, if there is one. */
+    static void setRollbackOnly(Predicate<DataSource> isDatabase) {
+        entityManagers(isDatabase)
+                .map(EntityManager::getTransaction)
+                .filter(EntityTransaction::isActive)
+                .forEach(EntityTransaction::setRollbackOnly);
+    }
+
+    private static Stream<EntityManager> entityManagers(Predicate<DataSource> isDatabase) {
+        return TransactionSynchronizationManager.getResourceMap().entrySet().stream().mapMulti((bound, found) -> {
+            if (bound.getKey() instanceof EntityManagerFactoryInfo factory
+                    && Optional.ofNullable(factory.getDataSource()).filter(isDatabase).isPresent()
+                    && bound.getValue() instanceof EntityManagerHolder holder) {
+                found.accept(holder.getEntityManager());
+            }
+        });
     }
 }

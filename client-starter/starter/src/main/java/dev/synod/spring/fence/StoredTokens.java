@@ -45,8 +45,8 @@ final class StoredTokens {
     }
 
     /** Adds the token if the current transaction, which has stored it, commits. */
-    void addAfterCommit(GuardRow row) {
-        row.keyInMySql().ifPresent(key -> pending().orElseGet(this::begin).keys.add(key));
+    void addAfterCommit(Key key) {
+        pending().orElseGet(this::begin).keys.add(key);
     }
 
     private Optional<Pending> pending() {

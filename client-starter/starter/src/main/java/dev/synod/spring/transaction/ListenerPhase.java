@@ -34,7 +34,7 @@ public final class ListenerPhase {
      * Whether a transaction is over, but its connection is still bound to the thread. Also true in a new transaction
      * of a listener.
      */
-    static boolean isAfterCompletion() {
+    public static boolean isAfterCompletion() {
         return isCalledBy(frame -> frame.getDeclaringClass() == TransactionSynchronizationUtils.class
                 && frame.getMethodName().equals("invokeAfterCompletion"));
     }

@@ -140,6 +140,23 @@ class FencedCommitTest {
     }
 
     @Test
+    void besideAnotherDatabaseATokenIsCheckedAgainAfterASavepointHasUnlockedItsRow() {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        postgres.run(application -> {
+            var guard = application.getBean(FenceGuard.class);
+            Runnable stale = () -> application.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                var savepoint = status.createSavepoint();
+                guard.guard(name, 7);
+                status.rollbackToSavepoint(savepoint);
+                guard.raise(name, 8);
+            });
+
+            assertThatThrownBy(() -> other.executeWithoutResult(status -> stale.run()))
+                    .isInstanceOf(StaleFencingTokenException.class);
+        });
+    }
+
+    @Test
     void aQueryOfAnotherDataSourceLocksNoRow() {
         postgres.run(application -> {
             var proxy = new TransactionAwareDataSourceProxy(application.getBean(DataSource.class));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.persistence.EntityManagerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -16,13 +18,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -132,18 +140,62 @@ class MariaDbFencingTest {
         assertThat(balance()).isZero();
     }
 
-    @Test
-    void aCallerCannotCommitByCatchingTheFailureOfTheOtherTransaction() {
+    @ParameterizedTest(name = "with JPA: {0}, the other transaction tries to commit: {1}")
+    @CsvSource({"false, true", "false, false", "true, true", "true, false"})
+    void aCallerCannotCommitByCatchingTheFailureOfTheOtherTransaction(boolean withJpa, boolean triesToCommit) {
         Runnable stale = () -> other.executeWithoutResult(inner -> {
             guard.guard(name, 7);
             assertThatThrownBy(this::loseADeadlock).hasMessageContaining("Deadlock");
             depositAfterTheNextHolder();
+            if (!triesToCommit) {
+                throw new IllegalArgumentException("undone");
+            }
         });
+        var failure = triesToCommit ? StaleFencingTokenException.class : IllegalArgumentException.class;
 
-        assertThatThrownBy(() -> transaction.executeWithoutResult(
-                        outer -> assertThatThrownBy(stale::run).isInstanceOf(StaleFencingTokenException.class)))
-                .isInstanceOf(UnexpectedRollbackException.class);
+        try (var entities = entityManagers()) {
+            var caller = withJpa ? new TransactionTemplate(new JpaTransactionManager(entities)) : transaction;
+            assertThatThrownBy(() -> caller.executeWithoutResult(
+                            outer -> assertThatThrownBy(stale::run).isInstanceOf(failure)))
+                    .isInstanceOf(UnexpectedRollbackException.class);
+        }
         assertThat(balance()).isZero();
+    }
+
+    private EntityManagerFactory entityManagers() {
+        var factory = new LocalContainerEntityManagerFactoryBean();
+        factory.setDataSource(database);
+        factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+        factory.setManagedTypes(PersistenceManagedTypes.of());
+        factory.afterPropertiesSet();
+        return Objects.requireNonNull(factory.getObject());
+    }
+
+    @Test
+    void aValidHolderCommitsAfterTheOtherTransactionHasRolledBack() {
+        transaction.executeWithoutResult(outer -> other.executeWithoutResult(inner -> {
+            fenced(7, this::deposit);
+            inner.setRollbackOnly();
+        }));
+
+        assertThat(balance()).isOne();
+    }
+
+    /** Spring reports a commit to the call's listeners, but makes none. A pool without auto-commit then rolls back. */
+    @Test
+    void aTokenOfACallThatJoinsAFinishedTransactionIsStillNew() throws SQLException {
+        transaction.executeWithoutResult(status -> TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int status) {
+                        fenced(7, () -> {});
+                        jdbc.execute("rollback");
+                    }
+                }));
+
+        depositBehindAPausedHolder();
+
+        assertThat(balance()).isEqualTo(2);
     }
 
     @Test
