@@ -74,8 +74,8 @@ final class EventParser {
             fields.reject(
                     field, "is required: 1 to " + EventDraft.LONGEST_TYPE + " characters, no control characters");
         }
-        fields.text(field, type, EventDraft.LONGEST_TYPE);
-        event.key().ifPresent(key -> fields.text("key", key, EventDraft.LONGEST_KEY));
+        fields.utf16Text(field, type, EventDraft.LONGEST_TYPE);
+        event.key().ifPresent(key -> fields.utf16Text(form.field(index, "key"), key, EventDraft.LONGEST_KEY));
         var content = content(form.field(index, "data"), event.data(), fields);
         var causes = causes(form.field(index, "causes"), event.causes().orElse(List.of()), fields);
         return fields.isValid()

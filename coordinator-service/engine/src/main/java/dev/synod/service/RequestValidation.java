@@ -122,6 +122,15 @@ public final class RequestValidation {
         }
     }
 
+    /** As {@link #text}, for a limit that counts UTF-16 code units. */
+    void utf16Text(String field, String text, int most) {
+        if (text.length() > most) {
+            reject(field, "must be at most " + most + " characters; one above U+FFFF, such as an emoji, counts as two");
+        } else {
+            text(field, text, most);
+        }
+    }
+
     /** A plain loop, as the data of an event can be a text of a megabyte. */
     private static boolean hasUnpairedSurrogate(String text) {
         for (int at = 0; at < text.length(); at++) {

@@ -186,6 +186,9 @@ class EventsTest {
             http.post(events, event("a").replace("}", ",\"causes\":[\"no\"]}")).isInvalid("causes");
             http.post(events, event("a").replace("}", ",\"causes\":[null]}")).isInvalid("causes");
             http.post(events, event("a").replace("}", ",\"key\":\"" + "k".repeat(501) + "\"}")).isInvalid("key");
+            var emoji = Character.toString(0x1F600); // counts as two characters
+            http.post(events, event(emoji.repeat(101))).isInvalid("type");
+            http.post(events, event("a").replace("}", ",\"key\":\"" + emoji.repeat(251) + "\"}")).isInvalid("key");
             http.post("/v1/topics/-/events", event("a")).isInvalid("topic");
         }
 
