@@ -81,6 +81,43 @@ class LeaseTest {
         assertThat(Long.parseLong(Files.readString(stopped).strip()) - renewedAt.get()).isLessThan(4_000);
     }
 
+    /** A load balancer has given that request to a frozen node. The program ends at the fourth of its kind. */
+    @ParameterizedTest
+    @CsvSource({"lock, POST /v1/locks/", "lead, POST /v1/sessions/"})
+    void oneRenewalThatHangsDoesNotEndALease(String verb, String request) {
+        var done = directory.resolve("done");
+        var count = new AtomicInteger();
+        leads(() -> 1);
+        instance.answers("PUT /v1/locks/", HELD).answers(request, () -> {
+            int number = count.incrementAndGet();
+            if (number == 2) {
+                awaitEnd();
+            } else if (number == 4) {
+                assertThat(done.toFile().mkdir()).isTrue();
+            }
+            return leading(1);
+        });
+        var program = "until [ -e " + done + " ]; do sleep 0.05; done";
+
+        var run = instance.run(verb, "e", "--ttl", "9s", "--", "sh", "-c", program);
+
+        assertThat(run.exitCode()).as(run.said()).isZero();
+    }
+
+    /** Its session would expire meanwhile. */
+    @Test
+    void aCandidateDoesNotWaitForARequestThatHangs() {
+        var looks = new AtomicInteger();
+        leads(() -> {
+            if (looks.incrementAndGet() == 1) {
+                awaitEnd();
+            }
+            return 1;
+        });
+
+        assertThat(instance.run("lead", "e", "--wait", "0s", "--", "true").exitCode()).isZero();
+    }
+
     private void awaitEnd() {
         try {
             over.await();
@@ -148,14 +185,14 @@ class LeaseTest {
     }
 
     @Test
-    void aCandidateWithALongTtlWaitsNoLongerInOneRequestThanTheApiAllows() {
+    void aCandidateWithALongTtlWaitsNoLongerInOneRequestThanProxiesAllow() {
         leads(() -> 1);
 
         assertThat(instance.run("lead", "e", "--ttl", "1h", "--", "true").exitCode()).isZero();
         assertThat(instance.requests())
                 .filteredOn(request -> request.startsWith("GET "))
                 .isNotEmpty()
-                .allMatch(request -> request.matches(".*wait=(60000|0)ms"));
+                .allMatch(request -> request.matches(".*wait=(30000|0)ms"));
     }
 
     @Test

@@ -97,8 +97,10 @@ final class Candidacy extends RenewedLease {
 
     /** Returns the election after its next change of leadership, or after {@code wait}. */
     private JsonNode look(Duration wait, Duration within) throws IOException {
-        var path = election + "?afterPosition=" + position + "&wait=" + wait.toMillis() + "ms";
-        var now = settled(instance().get(path, within)).json();
+        var path = election + "?afterPosition=" + position + "&wait=";
+        var reply = HedgedRequest.firstReply(
+                wait, within, (poll, left) -> instance().get(path + poll.toMillis() + "ms", left));
+        var now = settled(reply).json();
         position = now.path("position").asLong();
         leader = now.path("leader").path("session").asString("nobody");
         return now;
@@ -111,9 +113,8 @@ final class Candidacy extends RenewedLease {
     /** Notices at once if another candidate leads. */
     @Override
     Optional<String> renewWhenDue() throws IOException {
-        var poll = poll(left());
-        // An answer that is late must leave time for the renewal.
-        var lost = lossIn(look(poll, shortest(left(), poll.multipliedBy(2))));
+        var poll = poll(untilRenewal());
+        var lost = lossIn(look(poll, shortest(left(), poll.plus(ANSWER))));
         return lost.isPresent() ? lost : renew(shortest(left(), ANSWER));
     }
 

@@ -108,7 +108,7 @@ final class LockHold extends RenewedLease {
 
     @Override
     Optional<String> renewWhenDue() throws IOException, InterruptedException {
-        pause(ttl().dividedBy(3).minus(sinceRenewal()));
+        pause(untilRenewal());
         return renew(shortest(left(), ANSWER));
     }
 

@@ -33,8 +33,8 @@ abstract class RenewedLease {
 
     private static final String NOT_RENEWED = "no renewal was answered in time";
 
-    /** The API refuses a longer wait. */
-    private static final Duration LONGEST_POLL = Duration.ofSeconds(60);
+    /** After 60 s, nginx would take the node for failed. */
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(30);
 
     /** For the answer to {@link #confirm}, which delays the release. */
     private static final Duration TO_CONFIRM = Duration.ofSeconds(2);
@@ -70,7 +70,7 @@ abstract class RenewedLease {
     /** Why the last {@link #acquire} was in vain, for people. */
     abstract String obstacle();
 
-    /** Sends a renewal, and returns the reply. */
+    /** Sends a renewal, and returns the reply. Several threads may call this at once. */
     abstract HttpReply sendRenewal(Duration within) throws IOException;
 
     /** Waits until a renewal is due, and renews. Returns why the lease is lost; empty if it is not. */
@@ -137,7 +137,7 @@ abstract class RenewedLease {
     /** Renews once. Returns why the lease is lost; empty if it is not. */
     final Optional<String> renew(Duration within) throws IOException {
         long sent = System.nanoTime();
-        var reply = sendRenewal(within);
+        var reply = HedgedRequest.firstReply(Duration.ZERO, within, (wait, left) -> sendRenewal(left));
         if (reply.status() == 404 || reply.status() == 410) {
             return Optional.of(reply.summary());
         }
@@ -159,7 +159,12 @@ abstract class RenewedLease {
         return reply.orRefuse();
     }
 
-    final Duration sinceRenewal() {
+    /** The time until the next renewal; negative if that is overdue. */
+    final Duration untilRenewal() {
+        return ttl.dividedBy(3).minus(sinceRenewal());
+    }
+
+    private Duration sinceRenewal() {
         return Duration.ofNanos(System.nanoTime() - renewedNanos);
     }
 
