@@ -1,5 +1,7 @@
 package dev.synod.client;
 
+import static dev.synod.client.SessionLocks.ONE_WAIT;
+
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
@@ -12,8 +14,6 @@ import java.util.function.UnaryOperator;
 
 /** Publishes events in this process's session, and reads events. */
 public final class SessionEvents implements Events {
-
-    private static final Duration ONE_WAIT = Duration.ofSeconds(60);
 
     private final SynodClient client;
     private final SessionKeeper keeper;

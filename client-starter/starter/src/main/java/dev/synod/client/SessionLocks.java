@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 /** Acquires locks for this process's session. Each hold has an id of its own, and any thread may release it. */
 public final class SessionLocks implements Locks {
 
-    /** The longest time that one request may wait. */
-    private static final Duration ONE_WAIT = Duration.ofSeconds(60);
+    /** The longest time that one request may wait. After 60 s, nginx would take the node for failed. */
+    static final Duration ONE_WAIT = Duration.ofSeconds(30);
 
     /** A scarce hold leaves a queue after this time, since the holder may need it. Each turn is twice as long. */
     private static final Duration FIRST_TURN = Duration.ofMillis(50);
@@ -267,11 +267,7 @@ public final class SessionLocks implements Locks {
                     var left = left(end);
                     boolean isLast = left.compareTo(ONE_WAIT) <= 0;
                     isQueued |= !isLast;
-                    var token = active.clock().command(() -> wanted.ask(
-                            hold,
-                            active.session(),
-                            isLast ? Duration.ofMillis(left.toMillis()) : ONE_WAIT,
-                            isLast ? Optional.empty() : Optional.of(true)));
+                    var token = isLast ? ask(Duration.ofMillis(left.toMillis()), Optional.empty()) : askAndStay();
                     if (token.isPresent()) {
                         return admitted(token.get());
                     }
@@ -290,6 +286,24 @@ public final class SessionLocks implements Locks {
                     RELEASE_AGAIN.forEach(this::releaseAfter);
                 }
                 throw failed;
+            }
+        }
+
+        private Optional<Long> ask(Duration wait, Optional<Boolean> queue) {
+            return active.clock().command(() -> wanted.ask(hold, active.session(), wait, queue));
+        }
+
+        /** One part of a long wait. If it passes without an answer, the next part asks for the same hold. */
+        private Optional<Long> askAndStay() {
+            long partsEnd = timers.nanos() + ONE_WAIT.toNanos();
+            try {
+                return ask(ONE_WAIT, Optional.of(true));
+            } catch (SynodException.Unavailable | SynodException.UnknownOutcome unanswered) {
+                if (!left(partsEnd).isZero() || left(end).isZero() || Thread.currentThread().isInterrupted()) {
+                    throw unanswered;
+                }
+                LOG.warn("still waiting for the lock {}: {}", wanted.name(), unanswered.getMessage());
+                return Optional.empty();
             }
         }
 

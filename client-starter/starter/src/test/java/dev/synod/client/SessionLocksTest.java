@@ -59,7 +59,7 @@ class SessionLocksTest {
 
         assertThat(client.asked)
                 .containsExactly(
-                        "acquire in s1 waiting 1m queued", "release ledger", "acquire in s1 waiting 1m queued");
+                        "acquire in s1 waiting 30s queued", "release ledger", "acquire in s1 waiting 30s queued");
     }
 
     @Test
@@ -96,8 +96,8 @@ class SessionLocksTest {
 
         assertThat(client.asked)
                 .containsExactly(
-                        "acquire in s1 waiting 1m queued as permit of 5",
-                        "acquire in s1 waiting 1m queued as permit of 3",
+                        "acquire in s1 waiting 30s queued as permit of 5",
+                        "acquire in s1 waiting 30s queued as permit of 3",
                         "acquire in s1 waiting 30s as permit of 3");
     }
 
@@ -273,7 +273,21 @@ class SessionLocksTest {
         assertThat(locks.tryAcquire("ledger", Duration.ofSeconds(90))).isPresent();
 
         assertThat(client.asked)
-                .containsExactly("acquire in s1 waiting 1m queued", "acquire in s1 waiting 30s");
+                .containsExactly("acquire in s1 waiting 30s queued", "acquire in s1 waiting 30s");
+    }
+
+    @Test
+    void aLongWaitGoesOnWithItsHoldAfterARequestWithoutAnAnswer() {
+        client.holds.add(() -> {
+            timers.advance(Duration.ofSeconds(70));
+            throw new SynodException.UnknownOutcome("a proxy answered 504");
+        });
+        client.holds.add(() -> ScriptedClient.held("s1", 42));
+
+        assertThat(locks.tryAcquire("ledger", Duration.ofSeconds(90))).isPresent();
+
+        assertThat(client.asked).containsExactly("acquire in s1 waiting 30s queued", "acquire in s1 waiting 20s");
+        assertThat(client.wanted.stream().distinct()).hasSize(1);
     }
 
     /** jetcd#291: it was granted the lock later, and nobody knew. */

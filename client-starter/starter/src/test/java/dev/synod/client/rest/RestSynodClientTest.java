@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -247,13 +248,13 @@ class RestSynodClientTest {
                 .isInstanceOf(SynodException.Unavailable.class);
     }
 
-    /** That is how a node with TLS answers a plain request. */
-    @Test
-    void aForeignBadRequestSuggestsHttps() {
-        script.addAll(Collections.nCopies(50, Reply.foreign(400, "")));
+    /** With 400, a node that has TLS answers a plain request. */
+    @ParameterizedTest
+    @CsvSource({"400, use https://", "413, larger requests", "502, reach a node", "504, longer than 40 s"})
+    void theRemedyFitsTheStatusOfAForeignAnswer(int status, String remedy) {
+        script.addAll(Collections.nCopies(50, Reply.foreign(status, "")));
 
-        assertThatThrownBy(() -> client(Duration.ofMillis(100)).release("ledger", "h"))
-                .hasMessageContaining("If this port has TLS, use https://");
+        assertThatThrownBy(() -> client(Duration.ofMillis(100)).release("ledger", "h")).hasMessageContaining(remedy);
     }
 
     @Test

@@ -107,8 +107,14 @@ public final class HttpConnection implements Closeable {
     /** Returns the message for an answer with this status that is not Synod's. It names the usual causes. */
     public static String notSynods(URI url, int status) {
         boolean mayNeedTls = status == 400 && "http".equalsIgnoreCase(url.getScheme());
-        return url + " answered " + status + ", but not as Synod does: look for a proxy that answers itself or removes"
-                + " the header Synod-Position" + (mayNeedTls ? ". If this port has TLS, use https://" : "");
+        var remedy = switch (status) {
+            case 413 -> "let the proxy accept larger requests";
+            case 502, 503 -> "check that the proxy can reach a node";
+            case 504 -> "check that the proxy can reach a node, and waits longer than 40 s for an answer";
+            default -> "look for a proxy that answers itself or removes the header Synod-Position";
+        };
+        return url + " answered " + status + ", but not as Synod does: " + remedy
+                + (mayNeedTls ? ". If this port has TLS, use https://" : "");
     }
 
     /** The failure to connect: the request was not sent. */
