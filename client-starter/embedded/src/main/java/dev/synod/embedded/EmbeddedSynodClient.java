@@ -1,5 +1,7 @@
 package dev.synod.embedded;
 
+import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
+
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
@@ -46,6 +48,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -256,7 +259,9 @@ public final class EmbeddedSynodClient implements SynodClient {
     /** Converts the data of events to what a client of the REST API gets from JSON: maps, lists, texts and numbers. */
     static final class ParsedEventJson implements EventJson {
 
-        private final JsonMapper mapper = JsonMapper.builder()
+        /** No table of names: publishers choose them, and names that collide there would make reads fail. */
+        private final JsonMapper mapper = JsonMapper.builder(
+                        JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
 

@@ -131,8 +131,8 @@ public final class RequestValidation {
         }
     }
 
-    /** A plain loop, as the data of an event can be a text of a megabyte. */
-    private static boolean hasUnpairedSurrogate(String text) {
+    /** Whether a text cannot be encoded in UTF-8. A plain loop, as the data of an event can have a megabyte. */
+    public static boolean hasUnpairedSurrogate(String text) {
         for (int at = 0; at < text.length(); at++) {
             if (Character.isSurrogate(text.charAt(at))) {
                 if (Character.charCount(text.codePointAt(at)) == 1) {

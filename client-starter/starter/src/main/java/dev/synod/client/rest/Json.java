@@ -1,5 +1,7 @@
 package dev.synod.client.rest;
 
+import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,7 +26,9 @@ final class Json {
     /** The prefix of each problem type of Synod. */
     private static final String SYNODS = "urn:synod:error:";
 
-    private final JsonMapper mapper = JsonMapper.builder()
+    /** No table of names: publishers choose them, and names that collide there would make reads fail. */
+    private final JsonMapper mapper = JsonMapper.builder(
+                    JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .changeDefaultPropertyInclusion(absent -> absent.withValueInclusion(JsonInclude.Include.NON_ABSENT))

@@ -119,9 +119,10 @@ final class ListenerMethod {
     private static @Nullable Object converted(Event event, Type type, JsonMapper mapper) {
         try {
             // Plain JSON again: the application's own serializers have been applied when the event was published.
+            // Bytes, as Synod has read them: in a text, Jackson refuses other names because they collide.
             return mapper.readerFor(mapper.constructType(type))
                     .without(DeserializationFeature.UNWRAP_ROOT_VALUE)
-                    .readValue(PLAIN.writeValueAsString(event.data()));
+                    .readValue(PLAIN.writeValueAsBytes(event.data()));
         } catch (JacksonException | IllegalArgumentException unlike) {
             throw new DeliveryException(
                     "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);

@@ -23,8 +23,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -269,7 +271,9 @@ class RestSynodClientTest {
         try (var port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             new Thread(() -> answerOnce(port, answer)).start();
             var settings = RestSettings.of(List.of(URI.create("https://127.0.0.1:" + port.getLocalPort())));
-            var client = new RestSynodClient(settings.withPatience(Duration.ZERO));
+            var ample = Duration.ofSeconds(30); // on a busy machine, a JVM's first handshake is slow
+            var client = new RestSynodClient(new RestSettings(
+                    settings.endpoints(), ample, ample, ample, Duration.ZERO, settings.access(), settings.trace()));
             return String.valueOf(catchThrowable(() -> client.isCurrent("ledger", 7)).getMessage());
         }
     }
@@ -364,5 +368,18 @@ class RestSynodClientTest {
                 .isInstanceOf(SynodException.UnknownOutcome.class);
 
         assertThat(targets).hasSizeBetween(1, 5);
+    }
+
+    /** Any publisher could otherwise stop all readers of its topic. */
+    @Test
+    void anEventIsReadAlthoughItsNamesCollideInJacksonsTable() {
+        var data = IntStream.range(1024, 2048)
+                .mapToObj(bits -> Integer.toBinaryString(bits).replace("0", "Ab").replace("1", "BA"))
+                .collect(Collectors.joining("\":1,\"", "{\"", "\":1}"));
+        script.add(new Reply(200, page(1, 1).body().replace("\"x\"", data)));
+
+        var events = client(Duration.ZERO).events("orders", 0, Duration.ZERO);
+
+        assertThat((Map<?, ?>) events.get(0).data()).hasSize(1024);
     }
 }

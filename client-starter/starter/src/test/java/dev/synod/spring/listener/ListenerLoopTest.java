@@ -7,16 +7,21 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
 import dev.synod.client.MachineTimers;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
+import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
@@ -154,5 +159,20 @@ class ListenerLoopTest {
 
         @Override
         public void onLost(Runnable action) {}
+    }
+
+    @Test
+    void aListenerGetsDataWithEmojiInItsNamesAndNamesThatCollideInJacksonsTable() throws NoSuchMethodException {
+        var emoji = Character.toString(0x1F600);
+        var data = IntStream.range(1024, 2048).boxed().collect(Collectors.toMap(
+                bits -> emoji + Integer.toBinaryString(bits).replace("0", "Ab").replace("1", "BA"), bits -> bits));
+        var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
+        var event = new Event("app:1", "orders", 1, "placed", Optional.empty(), data, 1, List.of(), stamp, Instant.MIN);
+        var seen = new AtomicReference<Object>();
+        var set = AtomicReference.class.getMethod("set", Object.class);
+
+        ListenerMethod.of(seen, set, AtomicReference.class, new JsonMapper()).call(event, new Lead());
+
+        assertThat(seen).hasValue(data);
     }
 }

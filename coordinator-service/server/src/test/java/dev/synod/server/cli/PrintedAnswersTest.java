@@ -2,12 +2,15 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.coordination.WaitGraph.Wait;
 import dev.synod.server.cli.process.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -448,5 +451,16 @@ class PrintedAnswersTest {
         assertThat(instance.run("events", "t").said()).contains("\"a b\"");
         assertThat(instance.run("events", "t", "--output", "json").said().strip()).isEqualTo(json);
         assertThat(instance.run("elections", "e", "--output", "json").said().strip()).isEqualTo(json);
+    }
+
+    @Test
+    void anEventIsShownAlthoughItsNamesCollideInJacksonsTable() {
+        var data = IntStream.range(1024, 2048)
+                .mapToObj(bits -> Integer.toBinaryString(bits).replace("0", "Ab").replace("1", "BA"))
+                .collect(Collectors.joining("\":1,\"", "{\"", "\":1}"));
+        instance.answers("GET /v1/topics/t/events?limit=1000", "{\"events\":[{\"data\":" + data + "}],\"next\":1}")
+                .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}");
+
+        assertThat(instance.run("events", "t", "--output=json").said()).contains(data);
     }
 }

@@ -191,6 +191,7 @@ class EventSpellingsTest {
     void aCloudEventMustBeOne() {
         publish(ONE, cloudEvent("1").replace("1.0", "0.3")).isInvalid("specversion");
         publish(ONE, cloudEvent("")).isInvalid("id");
+        publish(ONE, cloudEvent("\\ud83d")).isInvalid("id"); // it would count as a repeat of the id "?"
         publish(ONE, cloudEvent("1").replace("/shop", "")).isInvalid("source");
         publish(ONE, cloudEvent("1").replace("order.placed", "")).isInvalid("type");
         publish(ONE, cloudEvent("1").replace("application/json", "text/plain")).isInvalid("datacontenttype");
@@ -229,5 +230,15 @@ class EventSpellingsTest {
         var page = http.send(http.to(events).header("Accept", "text/plain, application/json;" + parameter).GET());
 
         assertThat(page.is(200).header("Content-Type").orElseThrow()).startsWith(answered);
+    }
+
+    /** That is how Python writes it. */
+    @Test
+    void anEscapedEmojiIsAValidNameInTheDataOfAnEvent() {
+        var body = "{\"session\":\"" + http.session() + "\",\"type\":\"t\",\"data\":{\"\\ud83d\\ude00\":1}}";
+
+        var data = http.post("/v1/topics/emoji/events", body).is(201).json().path("data");
+
+        assertThat(data.propertyNames()).containsExactly(Character.toString(0x1F600));
     }
 }

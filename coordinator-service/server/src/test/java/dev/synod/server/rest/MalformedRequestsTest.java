@@ -337,4 +337,12 @@ class MalformedRequestsTest {
     void aBodyThatIsNotThere() {
         http.put(HOLD, "").isInvalid("body");
     }
+
+    /** Jackson would write two second halves as bytes that are not UTF-8. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\\udc00\\udc00", "\\ud83d", "\\ud83da"})
+    void halfACharacterInsideTheDataOfAnEvent(String text) {
+        http.post("/v1/topics/t/events", "{\"session\":\"p@1\",\"type\":\"t\",\"data\":[\"" + text + "\"]}")
+                .isInvalid("data");
+    }
 }

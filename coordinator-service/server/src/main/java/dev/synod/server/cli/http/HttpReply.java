@@ -1,7 +1,10 @@
 package dev.synod.server.cli.http;
 
+import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
+
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -14,7 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record HttpReply(int status, String body) {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    /** No table of names: publishers choose them, and names that collide there would make reads fail. */
+    private static final JsonMapper JSON = JsonMapper.builder(
+                    JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .build();

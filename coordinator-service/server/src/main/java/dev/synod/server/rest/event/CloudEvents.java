@@ -38,6 +38,7 @@ record CloudEvents(Form form, List<CloudEvents.@Nullable Attributes> events) imp
         return List.of();
     }
 
+    private static final List<String> IDENTITY = List.of("source", "id");
     private static final Pattern ATTRIBUTE = Pattern.compile("[a-z0-9]+");
     private static final Pattern JSON = Pattern.compile("(?i)[a-z]+/([^;]+\\+)?json(\\s*;.*)?");
 
@@ -90,6 +91,8 @@ record CloudEvents(Form form, List<CloudEvents.@Nullable Attributes> events) imp
         Object value = event.get(name);
         if (value != null && !(value instanceof String)) {
             validation.reject(field(at, name), "must be a string");
+        } else if (value instanceof String text && IDENTITY.contains(name)) {
+            validation.text(field(at, name), text, Integer.MAX_VALUE); // the key is made of its UTF-8
         }
         return value instanceof String text ? Optional.of(text) : Optional.empty();
     }
@@ -107,7 +110,7 @@ record CloudEvents(Form form, List<CloudEvents.@Nullable Attributes> events) imp
 
     private static String key(Map<String, @Nullable Object> event) {
         MessageDigest digest = sha256();
-        for (String name : List.of("source", "id")) {
+        for (String name : IDENTITY) {
             byte[] text = String.valueOf(event.get(name)).getBytes(StandardCharsets.UTF_8);
             digest.update((text.length + ":").getBytes(StandardCharsets.UTF_8));
             digest.update(text);

@@ -1,6 +1,7 @@
 package dev.synod.server.rest.event;
 
 import dev.synod.api.event.PublishRequest;
+import dev.synod.service.RequestValidation;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -46,7 +47,11 @@ public final class RawJsonDeserializer extends ValueDeserializer<Object> {
                 copy(parser, generator);
             } while (depth > 0 && parser.nextToken() != null);
         }
-        return new RawValue(text.toString());
+        var json = text.toString();
+        if (RequestValidation.hasUnpairedSurrogate(json)) {
+            throw DatabindException.from(parser, "it contains an unpaired surrogate");
+        }
+        return new RawValue(json);
     }
 
     private static int depthOf(JsonToken token) {
