@@ -141,7 +141,7 @@ final class Candidacy extends RenewedLease {
     @Override
     boolean leave() {
         try {
-            var reply = instance().delete(path(), ANSWER);
+            var reply = remove(path());
             return reply.ok() || reply.status() == 404; // the cluster may never have received the candidate
         } catch (IOException unheard) {
             return false;

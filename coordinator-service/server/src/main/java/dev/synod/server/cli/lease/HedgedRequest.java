@@ -7,42 +7,56 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A request that is sent again each second while its reply is overdue, since a load balancer may have given it to a
+ * A request that is sent again and again while its reply is overdue, since a load balancer may have given it to a
  * frozen node. The earlier copies go on, since their node may only be slow (Dean and Barroso, "The Tail at Scale").
  */
 @FunctionalInterface
 interface HedgedRequest {
 
-    Duration BETWEEN_COPIES = Duration.ofSeconds(1);
+    /** Each copy may go to the frozen node again. With five, most leads were lost within a minute. */
+    int MOST_COPIES = 16;
+
+    Duration LEAST_BETWEEN_COPIES = Duration.ofMillis(250);
 
     /** Sends one copy. It must do no harm if that arrives late. */
     HttpReply send(Duration wait, Duration within) throws IOException;
 
     /**
-     * Returns the reply of the copy that ends first, or throws its failure.
+     * Returns the first reply that settles the request. If all copies that were sent fail, the last failure counts.
      *
      * @param wait how long the first copy may wait for a change; the others do not wait
      * @param within the time for all copies together, including the wait
      */
     static HttpReply firstReply(Duration wait, Duration within, HedgedRequest request) throws IOException {
-        long start = System.nanoTime();
+        long end = System.nanoTime() + within.toNanos();
+        long between = Math.max(LEAST_BETWEEN_COPIES.toNanos(), within.minus(wait).toNanos() / MOST_COPIES);
+        long due = System.nanoTime() + wait.toNanos() + between;
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             var copies = new ExecutorCompletionService<HttpReply>(threads);
             var unused = copies.submit(() -> request.send(wait, within));
-            var ended = copies.poll(wait.plus(BETWEEN_COPIES).toNanos(), TimeUnit.NANOSECONDS);
-            while (ended == null) {
-                var left = within.minusNanos(System.nanoTime() - start);
-                if (!left.isPositive()) {
+            int running = 1;
+            while (true) {
+                long now = System.nanoTime();
+                var ended = copies.poll(Math.min(due - now, end - now), TimeUnit.NANOSECONDS);
+                var left = Duration.ofNanos(end - System.nanoTime());
+                if (ended != null) {
+                    running--;
+                    if (running == 0 || (ended.state() == Future.State.SUCCESS && settles(ended.get()))) {
+                        return ended.get();
+                    }
+                } else if (left.isPositive()) {
+                    unused = copies.submit(() -> request.send(Duration.ZERO, left));
+                    running++;
+                    due = System.nanoTime() + between;
+                } else {
                     throw new IOException("no instance answered in time");
                 }
-                unused = copies.submit(() -> request.send(Duration.ZERO, left));
-                ended = copies.poll(BETWEEN_COPIES.toNanos(), TimeUnit.NANOSECONDS);
             }
-            return ended.get();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for an answer");
@@ -54,5 +68,10 @@ interface HedgedRequest {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** False if another attempt may succeed. */
+    static boolean settles(HttpReply reply) {
+        return reply.status() != 429 && reply.status() < 500;
     }
 }

@@ -126,7 +126,7 @@ final class LockHold extends RenewedLease {
     @Override
     boolean leave() {
         try {
-            return instance().delete(path, ANSWER).ok();
+            return remove(path).ok();
         } catch (IOException unheard) {
             return false;
         }

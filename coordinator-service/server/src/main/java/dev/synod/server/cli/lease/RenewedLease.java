@@ -153,10 +153,15 @@ abstract class RenewedLease {
      * @throws RefusedException if that would not help
      */
     final HttpReply settled(HttpReply reply) throws IOException {
-        if (reply.status() == 429 || reply.status() >= 500) {
+        if (!HedgedRequest.settles(reply)) {
             throw new IOException(instance.url() + " answered " + reply.summary());
         }
         return reply.orRefuse();
+    }
+
+    /** Removes the hold or the candidate. A late copy does no harm, since no name is used again after that. */
+    final HttpReply remove(String path) throws IOException {
+        return HedgedRequest.firstReply(Duration.ZERO, ANSWER, (wait, left) -> instance.delete(path, left));
     }
 
     /** The time until the next renewal; negative if that is overdue. */
