@@ -37,7 +37,7 @@ final class RepeatedCheck implements TransactionSynchronization {
         repeat();
     }
 
-    /** Also called before a rollback. Spring passes no exception on from here. */
+    /** Covers a rollback, and what later listeners have done. Spring passes no exception on from here. */
     @Override
     public void beforeCompletion() {
         try {
@@ -49,7 +49,6 @@ final class RepeatedCheck implements TransactionSynchronization {
 
     private void repeat() {
         if (mayBeUnlocked) {
-            mayBeUnlocked = false;
             try {
                 check.beforeCommit(false);
             } catch (RuntimeException failed) {

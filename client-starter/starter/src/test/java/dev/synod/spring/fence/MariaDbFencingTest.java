@@ -162,6 +162,25 @@ class MariaDbFencingTest {
         assertThat(balance()).isZero();
     }
 
+    @Test
+    void aSecondCallFromAListenerOfTheOtherTransactionIsCheckedAgainToo() {
+        var listener = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                guard.guard(name, 7);
+                jdbc.execute("rollback"); // as a deadlock does
+                depositAfterTheNextHolder();
+            }
+        };
+
+        assertThatThrownBy(() -> transaction.executeWithoutResult(outer -> other.executeWithoutResult(inner -> {
+                    guard.guard(name, 7);
+                    TransactionSynchronizationManager.registerSynchronization(listener);
+                })))
+                .isInstanceOf(UnexpectedRollbackException.class);
+        assertThat(balance()).isZero();
+    }
+
     private EntityManagerFactory entityManagers() {
         var factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(database);
