@@ -1,5 +1,7 @@
 package dev.synod.spring.listener;
 
+import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
+
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.event.Event;
 import dev.synod.client.Leadership;
@@ -24,7 +26,11 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.deser.DeserializationContextExt;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A bean's method that is called with events. */
@@ -76,7 +82,7 @@ final class ListenerMethod {
             } else {
                 ofData++;
                 var resolved = ResolvableType.forMethodParameter(method, parameter, target).getType();
-                arguments.add((event, lead) -> converted(event, resolved, mapper));
+                arguments.add(dataAs(resolved, mapper));
             }
         }
         if (ofData > 1) {
@@ -116,16 +122,29 @@ final class ListenerMethod {
         }
     }
 
-    private static @Nullable Object converted(Event event, Type type, JsonMapper mapper) {
-        try {
-            // Plain JSON again: the application's own serializers have been applied when the event was published.
-            // Bytes, as Synod has read them: in a text, Jackson refuses other names because they collide.
-            return mapper.readerFor(mapper.constructType(type))
-                    .without(DeserializationFeature.UNWRAP_ROOT_VALUE)
-                    .readValue(PLAIN.writeValueAsBytes(event.data()));
-        } catch (JacksonException | IllegalArgumentException unlike) {
-            throw new DeliveryException(
-                    "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
+    private static Argument dataAs(Type type, JsonMapper mapper) {
+        // Publishers choose the field names. In the mapper's own table, names that collide would fail other reads too.
+        var parsers = mapper.tokenStreamFactory().rebuild().disable(CANONICALIZE_PROPERTY_NAMES).build();
+        return (event, lead) -> {
+            try {
+                var reader =
+                        mapper.readerFor(mapper.constructType(type)).without(DeserializationFeature.UNWRAP_ROOT_VALUE);
+                // Plain JSON again: the application's own serializers have been applied when the event was published.
+                try (var parser = parser(parsers, reader, PLAIN.writeValueAsString(event.data()))) {
+                    return reader.readValue(parser);
+                }
+            } catch (JacksonException | IllegalArgumentException unlike) {
+                throw new DeliveryException(
+                        "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
+            }
+        };
+    }
+
+    /** A parser of another factory with the reader's context, which the application's own deserializers may need. */
+    private static JsonParser parser(JsonFactory parsers, ObjectReader reader, String json) {
+        try (var empty = reader.createParser("")) {
+            var context = (DeserializationContextExt) empty.objectReadContext();
+            return context.assignAndReturnParser(parsers.createParser(context, json));
         }
     }
 

@@ -24,7 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Does a listener find where to begin, also if its first reader stops early, or if the archive is down? */
 @Timeout(60)
@@ -166,12 +170,40 @@ class ListenerLoopTest {
         var emoji = Character.toString(0x1F600);
         var data = IntStream.range(1024, 2048).boxed().collect(Collectors.toMap(
                 bits -> emoji + Integer.toBinaryString(bits).replace("0", "Ab").replace("1", "BA"), bits -> bits));
+
+        assertDelivered(data, new JsonMapper());
+    }
+
+    /** In Jackson's table for bytes, the order of the groups of four after the third one does not change a hash. */
+    @Test
+    void aListenerGetsDataWithNamesThatCollideAsBytes() throws NoSuchMethodException {
+        var data = IntStream.range(0, 1 << 14).filter(bits -> Integer.bitCount(bits) == 7).boxed().collect(
+                Collectors.toMap(
+                        bits -> Integer.toBinaryString(bits + (7 << 14)).replace("0", "aaaa").replace("1", "bbbb"),
+                        bits -> bits));
+
+        assertDelivered(data, new JsonMapper());
+    }
+
+    @Test
+    void aDeserializerOfTheApplicationCanCallItsMapperThroughTheParser() throws NoSuchMethodException {
+        var module = new SimpleModule().addDeserializer(Object.class, new ValueDeserializer<Object>() {
+            @Override
+            public Object deserialize(JsonParser parser, DeserializationContext context) {
+                return parser.readValueAs(Long.class);
+            }
+        });
+
+        assertDelivered(7L, JsonMapper.builder().addModule(module).build());
+    }
+
+    private void assertDelivered(Object data, JsonMapper mapper) throws NoSuchMethodException {
         var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
         var event = new Event("app:1", "orders", 1, "placed", Optional.empty(), data, 1, List.of(), stamp, Instant.MIN);
         var seen = new AtomicReference<Object>();
         var set = AtomicReference.class.getMethod("set", Object.class);
 
-        ListenerMethod.of(seen, set, AtomicReference.class, new JsonMapper()).call(event, new Lead());
+        ListenerMethod.of(seen, set, AtomicReference.class, mapper).call(event, new Lead());
 
         assertThat(seen).hasValue(data);
     }
