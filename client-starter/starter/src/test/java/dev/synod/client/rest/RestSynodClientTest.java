@@ -252,7 +252,12 @@ class RestSynodClientTest {
 
     /** With 400, a node that has TLS answers a plain request. */
     @ParameterizedTest
-    @CsvSource({"400, use https://", "413, larger requests", "502, reach a node", "504, longer than 40 s"})
+    @CsvSource({
+        "400, 'If this port has TLS, use https://'",
+        "413, larger requests",
+        "502, reach a node",
+        "504, longer than 40 s"
+    })
     void theRemedyFitsTheStatusOfAForeignAnswer(int status, String remedy) {
         script.addAll(Collections.nCopies(50, Reply.foreign(status, "")));
 
