@@ -1,6 +1,6 @@
 package dev.synod.client;
 
-import static dev.synod.client.SessionLocks.ONE_WAIT;
+import static dev.synod.client.LongWait.ONE_WAIT;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
@@ -102,9 +102,12 @@ public final class SessionEvents implements Events {
         long end = timers.nanos() + Timers.finite(wait).toNanos();
         while (true) {
             var left = Duration.ofMillis(Math.max(0, Duration.ofNanos(end - timers.nanos()).toMillis()));
-            boolean isLast = left.compareTo(ONE_WAIT) <= 0;
-            var events = client.events(topic, sequence, isLast ? left : ONE_WAIT);
-            if (isLast || !events.isEmpty()) {
+            if (left.compareTo(ONE_WAIT) <= 0) {
+                return client.events(topic, sequence, left);
+            }
+            var events = LongWait.part("events of " + topic, timers, end,
+                    () -> Optional.of(client.events(topic, sequence, ONE_WAIT))).orElse(List.of());
+            if (!events.isEmpty()) {
                 return events;
             }
         }

@@ -1,5 +1,7 @@
 package dev.synod.client;
 
+import static dev.synod.client.LongWait.ONE_WAIT;
+
 import dev.synod.api.DurationText;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
@@ -19,9 +21,6 @@ import org.slf4j.LoggerFactory;
 
 /** Acquires locks for this process's session. Each hold has an id of its own, and any thread may release it. */
 public final class SessionLocks implements Locks {
-
-    /** The longest time that one request may wait. After 60 s, nginx would take the node for failed. */
-    static final Duration ONE_WAIT = Duration.ofSeconds(30);
 
     /** A scarce hold leaves a queue after this time, since the holder may need it. Each turn is twice as long. */
     private static final Duration FIRST_TURN = Duration.ofMillis(50);
@@ -295,16 +294,7 @@ public final class SessionLocks implements Locks {
 
         /** One part of a long wait. If it passes without an answer, the next part asks for the same hold. */
         private Optional<Long> askAndStay() {
-            long partsEnd = timers.nanos() + ONE_WAIT.toNanos();
-            try {
-                return ask(ONE_WAIT, Optional.of(true));
-            } catch (SynodException.Unavailable | SynodException.UnknownOutcome unanswered) {
-                if (!left(partsEnd).isZero() || left(end).isZero() || Thread.currentThread().isInterrupted()) {
-                    throw unanswered;
-                }
-                LOG.warn("still waiting for the lock {}: {}", wanted.name(), unanswered.getMessage());
-                return Optional.empty();
-            }
+            return LongWait.part("the lock " + wanted.name(), timers, end, () -> ask(ONE_WAIT, Optional.of(true)));
         }
 
         /** Whether time is left, and the place in the queue was lost, given up early, or ended with the session. */

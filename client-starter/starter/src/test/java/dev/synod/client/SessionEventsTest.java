@@ -12,13 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Does one call publish at most one event, also if the session ends meanwhile? */
+/** Does one call publish at most one event, also if the session ends meanwhile? Does a long read last? */
 class SessionEventsTest {
 
     private final ArrayDeque<SynodException> answers = new ArrayDeque<>();
     private final List<String> sessions = new ArrayList<>();
     private final List<String> keys = new ArrayList<>();
+    private final List<Long> waits = new ArrayList<>();
     private Runnable whileSending = () -> {};
     private final HandTimers timers = new HandTimers();
     private final ScriptedClient client = new ScriptedClient() {
@@ -27,6 +30,16 @@ class SessionEventsTest {
             sessions.add(events.get(0).session().orElseThrow());
             keys.add(idempotencyKey);
             whileSending.run();
+            throw answers.remove();
+        }
+
+        @Override
+        public List<Event> events(String topic, long after, int limit, Duration wait) {
+            waits.add(wait.toSeconds());
+            whileSending.run();
+            if (answers.isEmpty()) {
+                return List.of();
+            }
             throw answers.remove();
         }
     };
@@ -76,5 +89,25 @@ class SessionEventsTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(flags).containsExactly(false, false);
         assertThat(keys).containsOnly(keys.get(0));
+    }
+
+    @Test
+    void aLongWaitGoesOnAfterARequestWithoutAnAnswer() {
+        whileSending = () -> timers.advance(Duration.ofSeconds(40));
+        answers.add(new SynodException.Unavailable("no answer"));
+
+        assertThat(events.after("orders", 0, Duration.ofSeconds(60))).isEmpty();
+
+        assertThat(waits).containsExactly(30L, 20L);
+    }
+
+    /** After an early failure, more requests would be a busy loop. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 60})
+    void aWaitEndsWithAFailureThatComesEarlyOrWhenItsTimeIsOver(int seconds) {
+        whileSending = () -> timers.advance(Duration.ofSeconds(seconds));
+        answers.add(new SynodException.Unavailable("no answer"));
+
+        assertThatThrownBy(() -> events.after("orders", 0, Duration.ofSeconds(60))).hasMessage("no answer");
     }
 }
