@@ -1,8 +1,12 @@
 package dev.synod.client.rest;
 
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
+import dev.synod.client.SynodException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.util.UriUtils;
@@ -27,6 +31,22 @@ record ApiRequest(
         Duration patience) {
 
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
+
+    /** Synod would refuse such a name too. But a proxy may first resolve {@code a%2F..%2Fb} to {@code b}. */
+    ApiRequest {
+        for (var variable : variables) {
+            if (variable instanceof String name && canChangePath(name)) {
+                var type = ProblemType.INVALID_REQUEST;
+                var detail = "each name in " + path + " must be 1 to 200 of the characters A-Z a-z 0-9 . _ : - and"
+                        + " begin with a letter or digit, not \"" + name + "\".";
+                throw new SynodException.Refused(type, Problem.of(type, detail, Map.of()));
+            }
+        }
+    }
+
+    private static boolean canChangePath(String name) {
+        return name.isEmpty() || name.charAt(0) == '.' || name.indexOf('/') >= 0 || name.indexOf('\\') >= 0;
+    }
 
     ApiRequest withPatienceAtMost(Duration limit) {
         return patience.compareTo(limit) <= 0

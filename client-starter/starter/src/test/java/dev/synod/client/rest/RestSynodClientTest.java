@@ -387,4 +387,18 @@ class RestSynodClientTest {
 
         assertThat((Map<?, ?>) events.get(0).data()).hasSize(1024);
     }
+
+    /** A proxy that normalizes paths would send the request to another lock. */
+    @ParameterizedTest
+    @ValueSource(strings = {"tenant-1/../ledger", "tenant-1\\..\\ledger", "..", ".", ""})
+    void aNameThatCouldChangeThePathIsNotSent(String name) {
+        script.add(new Reply(204, ""));
+
+        assertThatThrownBy(() -> client(Duration.ZERO).release(name, "h"))
+                .isInstanceOfSatisfying(SynodException.Refused.class,
+                        refused -> assertThat(refused.type()).isEqualTo(ProblemType.INVALID_REQUEST))
+                .hasMessageContaining("begin with a letter or digit");
+
+        assertThat(targets).isEmpty();
+    }
 }
