@@ -427,4 +427,24 @@ class DashboardInBrowserTest {
 
         assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth")).isEqualTo(0);
     }
+
+    @Test
+    void thePageOfTheApiWorksBehindAProxyThatAddsAPrefix() {
+        var page = browser.open("docs", Look.LIGHT);
+        page.route(url -> true, route -> {
+            var url = route.request().url();
+            if (url.contains("/prefix/")) {
+                route.resume(new Route.ResumeOptions().setUrl(url.replace("/prefix/", "/")));
+            } else {
+                route.abort();
+            }
+        });
+        page.navigate(page.url().replace("/swagger-ui/", "/prefix/swagger-ui/"));
+
+        page.locator(".opblock-get [data-path='/v1/locks']").click();
+        button(page, "Try it out").click();
+        button(page, "Execute").click();
+
+        assertThat(page.locator(".live-responses-table .response .response-col_status")).hasText("200");
+    }
 }

@@ -30,7 +30,7 @@ class OpenApiController implements WebMvcConfigurer {
     @GetMapping("/docs")
     ResponseEntity<Void> shown() {
         return ResponseEntity.status(HttpStatus.FOUND)
-                .location(URI.create(SHOWN + "index.html"))
+                .location(URI.create("." + SHOWN + "index.html")) // a proxy may have removed a prefix
                 .build();
     }
 

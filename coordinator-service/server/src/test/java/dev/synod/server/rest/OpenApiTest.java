@@ -291,7 +291,9 @@ class OpenApiTest {
 
     @Test
     void isShownAtDocs() {
-        var place = http.get("/docs").is(302).header("Location").orElseThrow();
+        var location = http.get("/docs").is(302).header("Location").orElseThrow();
+        assertThat(URI.create("/prefix/docs").resolve(location)).hasPath("/prefix/swagger-ui/index.html");
+        var place = URI.create("/docs").resolve(location).getPath();
         var page = http.get(place).is(200).response().body();
         var files = Pattern.compile("(?:src|href)=\"([^\"]+)\"")
                 .matcher(page)
@@ -301,7 +303,7 @@ class OpenApiTest {
         assertThat(files)
                 .contains("./swagger-initializer.js", "./swagger-ui.css")
                 .allSatisfy(file -> http.get(URI.create(place).resolve(file).getPath()).is(200));
-        assertThat(http.get("/swagger-ui/swagger-initializer.js").response().body()).contains("'/v1/openapi.json'");
+        assertThat(http.get("/swagger-ui/swagger-initializer.js").response().body()).contains("'../v1/openapi.json'");
     }
 
     @Test
