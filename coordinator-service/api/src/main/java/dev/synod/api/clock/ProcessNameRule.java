@@ -5,6 +5,7 @@ final class ProcessNameRule {
 
     private static final int LONGEST_NAME = 200;
     private static final int MOST_DIGITS = 18;
+    private static final int MOST_SHOWN = 60;
 
     /** Which ASCII characters a name may have. The names of pods are random, so a chain of tests would be slow. */
     private static final boolean[] IS_ALLOWED = new boolean[128];
@@ -30,7 +31,8 @@ final class ProcessNameRule {
 
     /** Quotes the text for an error message, and shortens it if it is long. */
     static String quoted(String text) {
-        return "\"" + (text.length() <= 60 ? text : text.substring(0, 60) + "…") + "\"";
+        boolean fits = text.codePointCount(0, text.length()) <= MOST_SHOWN;
+        return "\"" + (fits ? text : text.substring(0, text.offsetByCodePoints(0, MOST_SHOWN)) + "…") + "\"";
     }
 
     /** Uses no regular expression: it runs for each component of the context in each request. */

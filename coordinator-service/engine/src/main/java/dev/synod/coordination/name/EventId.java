@@ -43,9 +43,8 @@ public record EventId(String process, long number) {
     }
 
     private static IllegalArgumentException refused(String text) {
-        String shown = text.length() <= 60 ? text : text.substring(0, 60) + "…";
         return new IllegalArgumentException(
-                "must be the id of an event such as \"billing-0@1042:17\", not \"" + shown + "\"");
+                "must be the id of an event such as \"billing-0@1042:17\", not \"" + Names.shortened(text) + "\"");
     }
 
     @Override

@@ -5,6 +5,7 @@ final class Names {
 
     private static final int LONGEST = 200;
     private static final int MOST_DIGITS = 18;
+    private static final int MOST_SHOWN = 60;
 
     private Names() {}
 
@@ -53,7 +54,9 @@ final class Names {
         return (next >= 'a' && next <= 'z') || (next >= 'A' && next <= 'Z') || (next >= '0' && next <= '9');
     }
 
-    private static String shortened(String name) {
-        return name.length() <= 60 ? name : name.substring(0, 60) + "…";
+    /** The text, or its beginning, for an error message. */
+    static String shortened(String text) {
+        boolean fits = text.codePointCount(0, text.length()) <= MOST_SHOWN;
+        return fits ? text : text.substring(0, text.offsetByCodePoints(0, MOST_SHOWN)) + "…";
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.coordination.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.synod.api.clock.VectorClock;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,5 +64,18 @@ class NamesTest {
     void whatIsNoSessionIdIsRefused(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> SessionId.parse(text));
         assertThatIllegalArgumentException().isThrownBy(() -> SessionId.parse("a@9999999999999999999"));
+    }
+
+    /** Strict readers of JSON refuse an answer with half a character. */
+    @Test
+    void aRefusalCutsNoCharacterInHalf() {
+        var shown = "x".repeat(59) + Character.toString(0x1F600);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> new HoldName(shown + "x"))
+                .withMessageEndingWith(shown + "…\"");
+        assertThatIllegalArgumentException().isThrownBy(() -> EventId.parse(shown + "x"))
+                .withMessageEndingWith(shown + "…\"");
+        assertThatIllegalArgumentException().isThrownBy(() -> VectorClock.parse(shown + "x=1"))
+                .withMessageEndingWith(shown + "…\"");
     }
 }

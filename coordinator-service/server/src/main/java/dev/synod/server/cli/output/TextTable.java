@@ -88,7 +88,10 @@ public final class TextTable {
     }
 
     private static String cut(String cell, int width) {
-        return cell.length() <= width ? cell : cell.substring(0, width - 1) + "…";
+        if (cell.length() <= width) {
+            return cell;
+        }
+        return cell.substring(0, Character.isLowSurrogate(cell.charAt(width - 1)) ? width - 2 : width - 1) + "…";
     }
 
     @Override

@@ -54,4 +54,13 @@ class TextTableTest {
         assertThat(terminal.wrapped("  ", "billing-0 has held the lock ledger for three hours").lines())
                 .containsExactly("  billing-0 has held the lock ledger for", "  three hours");
     }
+
+    @Test
+    void noCharacterIsCutInHalf() {
+        var emoji = Character.toString(0x1F600);
+        var narrow = Terminal.of(Optional.of(40), Map.of("TERM", "xterm", "NO_COLOR", "1"));
+
+        assertThat(new TextTable("KEY").row(emoji.repeat(30)).fitting(narrow).lines())
+                .containsExactly("KEY", emoji.repeat(19) + "…");
+    }
 }
