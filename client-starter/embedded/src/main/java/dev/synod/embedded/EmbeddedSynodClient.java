@@ -40,6 +40,7 @@ import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
 import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -268,7 +269,8 @@ public final class EmbeddedSynodClient implements SynodClient {
         @Override
         public byte[] write(@Nullable Object data) {
             try {
-                return mapper.writeValueAsBytes(data);
+                // As the REST client does. Jackson's own bytes are not UTF-8 if a raw value has unpaired surrogates.
+                return mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
             } catch (JacksonException unwritable) {
                 throw new IllegalArgumentException(unwritable);
             }

@@ -7,6 +7,7 @@ import dev.synod.api.SessionInRequest;
 import dev.synod.coordination.Command.OpenSession;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.LockMode;
+import dev.synod.coordination.Texts;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
@@ -117,7 +118,7 @@ public final class RequestValidation {
     public void text(String field, String text, int most) {
         if (text.length() > most && text.codePointCount(0, text.length()) > most) {
             reject(field, "must be at most " + most + " characters");
-        } else if (hasUnpairedSurrogate(text)) {
+        } else if (Texts.hasUnpairedSurrogate(text)) {
             reject(field, "must not contain an unpaired surrogate");
         }
     }
@@ -129,19 +130,6 @@ public final class RequestValidation {
         } else {
             text(field, text, most);
         }
-    }
-
-    /** Whether a text cannot be encoded in UTF-8. A plain loop, as the data of an event can have a megabyte. */
-    public static boolean hasUnpairedSurrogate(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            if (Character.isSurrogate(text.charAt(at))) {
-                if (Character.charCount(text.codePointAt(at)) == 1) {
-                    return true;
-                }
-                at++;
-            }
-        }
-        return false;
     }
 
     private static Long wholeNumber(String digits, long least) {

@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ListenerMethod {
 
     private static final JsonMapper PLAIN = JsonMapper.builder().build();
+    private static final long MOST_DIGITS_OF_EXPONENT = 10;
 
     private final Object bean;
     private final Method method;
@@ -123,8 +124,7 @@ final class ListenerMethod {
     }
 
     private static Argument dataAs(Type type, JsonMapper mapper) {
-        // Publishers choose the field names. In the mapper's own table, names that collide would fail other reads too.
-        var parsers = mapper.tokenStreamFactory().rebuild().disable(CANONICALIZE_PROPERTY_NAMES).build();
+        var parsers = forEvents(mapper.tokenStreamFactory());
         return (event, lead) -> {
             try {
                 var reader =
@@ -138,6 +138,19 @@ final class ListenerMethod {
                         "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
             }
         };
+    }
+
+    /**
+     * Publishers choose the field names: in the mapper's own table, names that collide would fail other reads too. And
+     * a number may have become longer, since it was a BigDecimal meanwhile.
+     */
+    private static JsonFactory forEvents(JsonFactory own) {
+        var limits = own.streamReadConstraints();
+        int digits = (int) Math.min(Integer.MAX_VALUE, limits.getMaxNumberLength() + MOST_DIGITS_OF_EXPONENT);
+        return own.rebuild()
+                .disable(CANONICALIZE_PROPERTY_NAMES)
+                .streamReadConstraints(limits.rebuild().maxNumberLength(digits).build())
+                .build();
     }
 
     /** A parser of another factory with the reader's context, which the application's own deserializers may need. */

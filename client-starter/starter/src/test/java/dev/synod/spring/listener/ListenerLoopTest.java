@@ -14,6 +14,7 @@ import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
 import dev.synod.spring.listener.CausalCursor.Reader;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -195,6 +197,14 @@ class ListenerLoopTest {
         });
 
         assertDelivered(7L, JsonMapper.builder().addModule(module).build());
+    }
+
+    /** Synod accepts a number of 1,000 digits. A BigDecimal writes this one with a longer exponent. */
+    @Test
+    void aListenerGetsTheLongestNumber() throws NoSuchMethodException {
+        var exact = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+
+        assertDelivered(List.of(new BigDecimal("1".repeat(999) + "e9")), exact);
     }
 
     private void assertDelivered(Object data, JsonMapper mapper) throws NoSuchMethodException {

@@ -2,7 +2,6 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.coordination.WaitGraph.Wait;
 import dev.synod.server.cli.process.ExitCode;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -454,7 +453,7 @@ class PrintedAnswersTest {
     }
 
     @Test
-    void anEventIsShownAlthoughItsNamesCollideInJacksonsTable() {
+    void anEventIsShownAndPublishedAlthoughItsNamesCollideInJacksonsTable() {
         var data = IntStream.range(1024, 2048)
                 .mapToObj(bits -> Integer.toBinaryString(bits).replace("0", "Ab").replace("1", "BA"))
                 .collect(Collectors.joining("\":1,\"", "{\"", "\":1}"));
@@ -462,5 +461,7 @@ class PrintedAnswersTest {
                 .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}");
 
         assertThat(instance.run("events", "t", "--output=json").said()).contains(data);
+        instance.answers("POST /v1/topics/t/events", "{\"id\":\"p@1:7\",\"sequence\":2}");
+        assertThat(instance.run("publish", "t", "placed", data, "--session=p@1").said()).contains("p@1:7");
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.server.cli.command;
 
+import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
+
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -103,7 +106,7 @@ public final class PublishCommand extends PrintingCommand {
     private RawValue json(String given) {
         try {
             // Created here, not in a constant: picocli loads the class of every verb, whichever runs.
-            JsonMapper.builder().build().readTree(given);
+            new JsonMapper(JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build()).readTree(given);
             return new RawValue(given);
         } catch (JacksonException notJson) {
             var why = "DATA is not JSON (write a text as '\"text\"'): " + given;

@@ -1,7 +1,7 @@
 package dev.synod.server.rest.event;
 
 import dev.synod.api.event.PublishRequest;
-import dev.synod.service.RequestValidation;
+import dev.synod.coordination.Texts;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -48,7 +48,7 @@ public final class RawJsonDeserializer extends ValueDeserializer<Object> {
             } while (depth > 0 && parser.nextToken() != null);
         }
         var json = text.toString();
-        if (RequestValidation.hasUnpairedSurrogate(json)) {
+        if (Texts.hasUnpairedSurrogate(json)) {
             throw DatabindException.from(parser, "it contains an unpaired surrogate");
         }
         return new RawValue(json);
