@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class FrameStream extends ByteToMessageDecoder implements MessageSender.Way {
 
+    static final String SILENT = "no sign of life for " + TransportContext.SILENCE.toSeconds() + " s";
+
     /** What a caller sends before its first frame: "SYND". */
     static final int PREFACE = 0x53594E44;
 
@@ -81,7 +83,7 @@ abstract class FrameStream extends ByteToMessageDecoder implements MessageSender
 
     /** Ends the stream, since nothing arrives. */
     void silent() {
-        end(farewell("no sign of life for " + TransportContext.SILENCE.toSeconds() + " s"));
+        end(farewell(SILENT));
     }
 
     static Wire.Farewell farewell(String reason) {

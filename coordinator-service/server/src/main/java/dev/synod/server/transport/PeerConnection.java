@@ -32,6 +32,11 @@ final class PeerConnection implements OutgoingStream.Events {
     /** After this many attempts, about four seconds, a host name that does not resolve is logged. */
     private static final int UNRESOLVED = 12;
 
+    /** This many streams in a row that fall silent, each soon after the last, are logged. */
+    private static final int SILENCES = 3;
+
+    private static final Duration SOON = Duration.ofMinutes(1);
+
     /** A refusal may name several hosts, and its remedy comes last. */
     private static final int LONGEST_REASON = 1_000;
 
@@ -50,6 +55,7 @@ final class PeerConnection implements OutgoingStream.Events {
     private boolean outdated;
     private int unresolved;
     private int unanswered;
+    private int silences;
     /** A node has answered at this address. If it is silent later, the address is not the reason. */
     private boolean wasReached;
     private boolean closed;
@@ -157,6 +163,7 @@ final class PeerConnection implements OutgoingStream.Events {
         stream = Optional.empty();
         sender.close();
         tell(farewell, !age.isZero());
+        warnOfSilences(farewell.getReason(), age);
         if (age.compareTo(STEADY) >= 0) {
             backoff.reset();
         }
@@ -202,6 +209,17 @@ final class PeerConnection implements OutgoingStream.Events {
         } else {
             LOG.debug("node={} peer={} not reached at={}: {}", transport.settings().self(), peer, address, reason);
             warnOfWrongAddress(reason);
+        }
+    }
+
+    /** A network that drops only large packets lets each greeting through, so the peer seems to be reachable. */
+    private void warnOfSilences(String reason, Duration age) {
+        int before = age.compareTo(SOON) < 0 ? silences : 0;
+        silences = !age.isZero() && reason.equals(FrameStream.SILENT) ? before + 1 : 0;
+        if (silences >= SILENCES && transport.once().first(peer, address, "silences")) {
+            LOG.warn("node={} peer={} at={} accepts connections, but they fall silent again and again. If neither node"
+                    + " pauses, the network may drop large packets: check its MTU",
+                    transport.settings().self(), peer, address);
         }
     }
 

@@ -170,6 +170,25 @@ final class TcpTransportTest {
         }
     }
 
+    /** So it is if the network drops large packets: the greeting is small. */
+    @Test
+    void streamsThatFallSilentAgainAndAgainAreLoggedWithALikelyCause() throws Exception {
+        try (Relay relay = new Relay(network.at(TWO))) {
+            network.start(settings(TWO, Map.of(ONE, new PeerAddress(Loopback.HOST, Ports.free()))), new Heard());
+            network.start(settings(ONE, Map.of(TWO, relay.address())), heard);
+
+            for (int stream : List.of(1, 2, 3)) {
+                Loopback.await("a stream", PATIENT,
+                        () -> log.lines(Level.INFO, "node=1 peer=2 reached").size() >= stream);
+                assertThat(log.lines(Level.WARN, "MTU")).isEmpty();
+                relay.cut();
+                relay.heal();
+            }
+
+            Loopback.await("the warning", PATIENT, () -> !log.lines(Level.WARN, "MTU").isEmpty());
+        }
+    }
+
     @Test
     void aPeerThatReadsNothingDoesNotHoldTheSenderUpAndHearsTheNewestLater() {
         CountDownLatch reads = new CountDownLatch(1);
