@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -19,7 +20,8 @@ import java.util.function.Predicate;
  * knows a request which arrives twice.
  *
  * <p>A voter knows that it needs a detour when it hears no president. An observer hears of the president only through
- * its source, so it needs one if the president does not answer.
+ * its source, so it needs one if the president does not answer. A voter that hears the president but is not heard
+ * has a {@link RouteSearch}.
  *
  * <p>Elections know nothing of detours: a voter still hears a president only directly. Otherwise two voters could keep
  * each other waiting for a president that is gone.
@@ -27,7 +29,7 @@ import java.util.function.Predicate;
 final class Detours implements Transport {
 
     /** After this many patience times, the direct way is tried again. */
-    private static final long PATIENCES = 25;
+    static final long PATIENCES = 25;
 
     /** An observer takes a detour if the president leaves it without an answer for so many patience times. */
     private static final long PATIENCES_TO_ANSWER = 2;
@@ -52,6 +54,9 @@ final class Detours implements Transport {
     private boolean isVoter;
     private long lastHeartbeat;
     private Optional<HeardElsewhere> president = Optional.empty();
+
+    /** Present while this node votes, and hears the president that it has last asked. */
+    private Optional<RouteSearch> search = Optional.empty();
 
     Detours(Transport direct, NodeSettings settings) {
         this.direct = direct;
@@ -81,7 +86,19 @@ final class Detours implements Transport {
     void applied(PeerMessage.RequestId command) {
         if (command.origin().equals(self)) {
             unanswered.clear();
+            search.ifPresent(RouteSearch::answered);
         }
+    }
+
+    /** Notes a message for this node, whether it came directly or not. */
+    void onMessage(NodeId origin, PeerMessage message, long now) {
+        if (Relayed.isAnswer(message) && hasSearch(origin)) {
+            search.orElseThrow().onAnswer(message, connected, now);
+        }
+    }
+
+    private boolean hasSearch(NodeId to) {
+        return search.isPresent() && search.get().president().equals(to);
     }
 
     /** The president that another voter hears; empty if its last news is old. */
@@ -133,6 +150,8 @@ final class Detours implements Transport {
             return isOver;
         });
         president = president.filter(heard -> isVoter);
+        search = search.filter(it -> isVoter && hears(it.president(), now));
+        search.ifPresent(it -> it.heartbeatDue(connected, now));
     }
 
     /**
@@ -156,6 +175,15 @@ final class Detours implements Transport {
 
     @Override
     public void send(NodeId to, PeerMessage message) {
+        if (isVoter && Relayed.isRequest(message)) {
+            if (!hasSearch(to) && hears(to, lastHeartbeat)) {
+                search = Optional.of(new RouteSearch(direct, self, to, patience));
+            }
+            if (hasSearch(to)) {
+                search.orElseThrow().send(message, lastHeartbeat);
+                return;
+            }
+        }
         Detour detour = detours.get(to);
         if (detour != null && connected.contains(detour.through()) && Relayed.isPossible(message)) {
             direct.send(detour.through(), new Relayed(self, to, message));
@@ -174,7 +202,7 @@ final class Detours implements Transport {
 
     @Override
     public void connectTo(SortedMap<NodeId, String> nodes) {
-        connected = Set.copyOf(nodes.keySet());
+        connected = new TreeSet<>(nodes.keySet());
         direct.connectTo(nodes);
     }
 

@@ -234,6 +234,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void handle(NodeId from, PeerMessage message) {
+        detours.onMessage(from, message, now);
         switch (message) {
             case PeerMessage.Relayed relayed -> detours.received(from, relayed, this::isMember, now)
                     .ifPresent(request -> handle(relayed.from(), request));

@@ -150,9 +150,11 @@ public sealed interface PeerMessage {
 
         /** Whether the message may go through another node. Those of Paxos and of snapshots go directly. */
         static boolean isPossible(PeerMessage message) {
-            boolean isAnswer =
-                    message instanceof Overloaded || message instanceof ReadFrom || message instanceof AdminAnswer;
-            return isAnswer || isRequest(message);
+            return isAnswer(message) || isRequest(message);
+        }
+
+        static boolean isAnswer(PeerMessage message) {
+            return message instanceof Overloaded || message instanceof ReadFrom || message instanceof AdminAnswer;
         }
 
         /** Whether the message asks the president for something. */

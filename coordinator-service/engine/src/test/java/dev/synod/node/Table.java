@@ -47,7 +47,7 @@ final class Table {
     private final Map<NodeId, Long> capacities = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> connections = new HashMap<>();
     private final Set<NodeId> silenced = new HashSet<>();
-    private final Set<Set<NodeId>> cut = new HashSet<>();
+    private final Set<List<NodeId>> cut = new HashSet<>();
     private final Map<NodeId, Duration> syncTakes = new HashMap<>();
     private final Map<NodeId, Long> busyUntil = new HashMap<>();
     private final Map<NodeId, Long> rates = new HashMap<>();
@@ -193,11 +193,16 @@ final class Table {
 
     /** Nothing arrives any more between two nodes. */
     void cut(NodeId one, NodeId other) {
-        cut.add(Set.of(one, other));
+        cutOneWay(one, other);
+        cutOneWay(other, one);
+    }
+
+    void cutOneWay(NodeId from, NodeId to) {
+        cut.add(List.of(from, to));
     }
 
     void mend(NodeId one, NodeId other) {
-        cut.remove(Set.of(one, other));
+        cut.removeAll(Set.of(List.of(one, other), List.of(other, one)));
     }
 
     /** From now on each sync of the node's disk takes so long, and the node does nothing else meanwhile. */
@@ -396,7 +401,7 @@ final class Table {
             boolean isLost = (message instanceof PeerMessage.Relayed && to.equals(self)) // a peer may ask for that
                     || !(calls(self, to) || calls(to, self))
                     || silenced.contains(self)
-                    || cut.contains(Set.of(self, to))
+                    || cut.contains(List.of(self, to))
                     || isCongested(to)
                     || lost.test(message);
             if (!isLost && size(message) <= LARGEST_MESSAGE) {

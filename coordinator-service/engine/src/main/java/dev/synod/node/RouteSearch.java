@@ -1,0 +1,92 @@
+package dev.synod.node;
+
+import dev.synod.node.PeerMessage.AskPosition;
+import dev.synod.node.PeerMessage.ReadFrom;
+import dev.synod.node.PeerMessage.Relayed;
+import dev.synod.paxos.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds a route for the requests of a voter that hears the president, but gets no answers. That happens if the network
+ * drops large packets in one direction.
+ *
+ * <p>The president may only be busy, and another voter may be down. So requests take another route only after a probe
+ * on it was answered. The first probe takes the present route, and later ones all routes. A probe is a question for a
+ * read position, which presidents of all releases answer. Its number is the id of the first node on its route.
+ */
+final class RouteSearch {
+
+    /** No run of a node has this number, so the answer to a probe completes no read. */
+    private static final long LIFE_OF_PROBES = Long.MAX_VALUE;
+
+    private final Transport direct;
+    private final NodeId self;
+    private final NodeId president;
+    private final long patience;
+    private NodeId firstHop;
+    private long detourEnds;
+    private boolean isWaiting;
+    private boolean hasProbed;
+    private long nextProbe;
+
+    /** @param patience nanoseconds without an answer before each probe */
+    RouteSearch(Transport direct, NodeId self, NodeId president, long patience) {
+        this.direct = direct;
+        this.self = self;
+        this.president = president;
+        this.patience = patience;
+        firstHop = president;
+    }
+
+    NodeId president() {
+        return president;
+    }
+
+    /** Sends a request on the present route, and begins to wait for any answer. */
+    void send(PeerMessage request, long now) {
+        if (!isWaiting) {
+            isWaiting = true;
+            nextProbe = now + patience;
+        }
+        sendThrough(firstHop, request);
+    }
+
+    private void sendThrough(NodeId hop, PeerMessage request) {
+        direct.send(hop, hop.equals(president) ? request : new Relayed(self, president, request));
+    }
+
+    /** Notes that the president gets this node's requests. */
+    void answered() {
+        isWaiting = false;
+        hasProbed = false;
+    }
+
+    /** The first route that answers a probe is taken. The direct one is taken also if it answers later. */
+    void onAnswer(PeerMessage answer, Set<NodeId> peers, long now) {
+        if (answer instanceof ReadFrom probe && probe.life() == LIFE_OF_PROBES) {
+            for (var hop : peers) {
+                if (hop.number() == probe.number() && !hop.equals(firstHop) && (hasProbed || hop.equals(president))) {
+                    firstHop = hop;
+                    detourEnds = now + Detours.PATIENCES * patience;
+                }
+            }
+        }
+        answered();
+    }
+
+    /** @param peers the nodes that this one connects to, including the president */
+    void heartbeatDue(Set<NodeId> peers, long now) {
+        if (detourEnds - now < 0 || !peers.contains(firstHop)) {
+            firstHop = president;
+        }
+        if (isWaiting && nextProbe - now <= 0) {
+            for (var hop : hasProbed ? peers : Set.of(firstHop)) {
+                sendThrough(hop, new AskPosition(LIFE_OF_PROBES, hop.number(), List.of(), Optional.empty()));
+            }
+            hasProbed = true;
+            nextProbe = now + patience;
+        }
+    }
+}

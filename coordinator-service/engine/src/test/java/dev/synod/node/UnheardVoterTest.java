@@ -1,0 +1,117 @@
+package dev.synod.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
+import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
+import dev.synod.paxos.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A voter hears the president, but the president does not hear it. Are its clients served? */
+class UnheardVoterTest {
+
+    private static final Duration WITHIN = Duration.ofSeconds(2);
+    private static final TopicName TOPIC = new TopicName("orders");
+
+    private final Table table = new Table(5);
+    private NodeId president;
+    private NodeId voter;
+    private List<NodeId> others;
+    private SessionId session;
+
+    @BeforeEach
+    void cut() {
+        table.advance(Duration.ofSeconds(2));
+        session = table.openSession();
+        president = table.president().status().self();
+        var followers = table.others(table.president()).stream().map(node -> node.status().self()).toList();
+        voter = followers.getFirst();
+        others = followers.subList(1, 4);
+        table.cutOneWay(voter, president);
+    }
+
+    @Test
+    void eachCommandIsDoneOnceAndThePresidentStays() {
+        var ballot = table.president().status().ballot();
+
+        for (int count = 1; count <= 30; count++) {
+            publish();
+            assertThat(events()).isEqualTo(count);
+            table.advance(Duration.ofSeconds(1)); // all together longer than a detour lasts
+        }
+
+        assertThat(table.president().status().ballot()).isEqualTo(ballot);
+    }
+
+    @Test
+    void aReadFindsTheOnlyWayThatWorks() {
+        table.kill(others.get(0));
+        table.cutOneWay(voter, others.get(1));
+
+        assertThat(events()).isZero();
+    }
+
+    @Test
+    void aDetourThatFailsIsLeft() {
+        publish();
+
+        others.forEach(other -> table.cut(voter, other));
+        table.mend(voter, president);
+
+        publish();
+        assertThat(events()).isEqualTo(2);
+    }
+
+    @Test
+    void theDirectWayIsUsedAgainWhenItIsMended() {
+        publish();
+        table.mend(voter, president);
+        table.advance(Duration.ofSeconds(11));
+        var relayed = recordRelayed();
+
+        publish();
+
+        assertThat(relayed).isEmpty();
+    }
+
+    /** A detour would only add to the load of a busy cluster. */
+    @Test
+    void aPresidentThatIsOnlySlowWithCommandsCausesNoDetour() {
+        table.mend(voter, president);
+        var relayed = recordRelayed();
+        table.lose(message -> message instanceof PeerMessage.Forward);
+
+        assertThat(table.wait(table.node(voter.number()).submit(event(), WITHIN))).isNotInstanceOf(Answer.Done.class);
+
+        assertThat(relayed).isEmpty();
+    }
+
+    private List<PeerMessage> recordRelayed() {
+        var relayed = new ArrayList<PeerMessage>();
+        table.duplicate(message -> message instanceof PeerMessage.Relayed && relayed.add(message));
+        return relayed;
+    }
+
+    private Command event() {
+        var draft = new EventDraft("order.placed", Optional.empty(), EventContent.Json.of("{}"), List.of());
+        return new Command.Publish(session, TOPIC, List.of(draft), Optional.empty());
+    }
+
+    private void publish() {
+        assertThat(table.wait(table.node(voter.number()).submit(event(), WITHIN))).isInstanceOf(Answer.Done.class);
+    }
+
+    private long events() {
+        var answer = table.wait(table.node(voter.number()).read(state -> state.topics().seen(TOPIC).last(), WITHIN));
+        assertThat(answer).isInstanceOf(Answer.Done.class);
+        return ((Answer.Done<Long>) answer).value();
+    }
+}
