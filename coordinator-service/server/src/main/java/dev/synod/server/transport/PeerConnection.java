@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to one peer: a stream, and a new one whenever it ends. Everything except {@link #isOpen}, {@link
- * #lastRefusal} and {@link #send} runs on the event loop.
+ * #lastRefusal}, {@link #isUnstable} and {@link #send} runs on the event loop.
  */
 final class PeerConnection implements OutgoingStream.Events {
 
@@ -55,10 +55,11 @@ final class PeerConnection implements OutgoingStream.Events {
     private boolean outdated;
     private int unresolved;
     private int unanswered;
-    private int silences;
     /** A node has answered at this address. If it is silent later, the address is not the reason. */
     private boolean wasReached;
     private boolean closed;
+    private volatile int silences;
+    private volatile long endedAt;
     private volatile Optional<String> lastRefusal = Optional.empty();
 
     PeerConnection(TransportContext transport, NodeId peer, PeerAddress address) {
@@ -82,6 +83,11 @@ final class PeerConnection implements OutgoingStream.Events {
     /** Says who has refused the last attempt to connect, and why; empty if nobody has. */
     Optional<String> lastRefusal() {
         return lastRefusal;
+    }
+
+    /** Whether streams have lately fallen silent again and again. */
+    boolean isUnstable() {
+        return silences >= SILENCES && System.nanoTime() - endedAt < SOON.toNanos();
     }
 
     void send(PeerMessage message) {
@@ -216,7 +222,8 @@ final class PeerConnection implements OutgoingStream.Events {
     private void warnOfSilences(String reason, Duration age) {
         int before = age.compareTo(SOON) < 0 ? silences : 0;
         silences = !age.isZero() && reason.equals(FrameStream.SILENT) ? before + 1 : 0;
-        if (silences >= SILENCES && transport.once().first(peer, address, "silences")) {
+        endedAt = System.nanoTime();
+        if (isUnstable() && transport.once().first(peer, address, "silences")) {
             LOG.warn("node={} peer={} at={} accepts connections, but they fall silent again and again. If neither node"
                     + " pauses, the network may drop large packets: check its MTU",
                     transport.settings().self(), peer, address);

@@ -2,6 +2,7 @@ package dev.synod.server.transport;
 
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,6 +70,15 @@ final class PeerConnections {
         var refusals = new TreeMap<NodeId, String>();
         connections.forEach((peer, connection) -> connection.lastRefusal().ifPresent(why -> refusals.put(peer, why)));
         return refusals;
+    }
+
+    /** See {@link TcpTransport#unstablePeers}. */
+    List<NodeId> unstablePeers() {
+        return connections.entrySet().stream()
+                .filter(entry -> entry.getValue().isUnstable())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** Closes all connections for good. Call this on the event loop. */

@@ -192,6 +192,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return connections.refusals();
     }
 
+    /** The peers whose streams have lately fallen silent again and again, although each was accepted. */
+    public List<NodeId> unstablePeers() {
+        return connections.unstablePeers();
+    }
+
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
         transport.handshake().setMembers(members.keySet());

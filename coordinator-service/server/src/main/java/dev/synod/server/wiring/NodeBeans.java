@@ -27,6 +27,7 @@ import dev.synod.server.ops.StatusReporter;
 import dev.synod.server.ops.StorageHealth;
 import dev.synod.server.ops.SynodInfoContributor;
 import dev.synod.server.ops.Tracing;
+import dev.synod.server.ops.UnstablePeerProblems;
 import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
@@ -193,6 +194,11 @@ class NodeBeans {
     @Bean
     RefusalProblems refusalProblems(PeerTransport peers) {
         return new RefusalProblems(peers::refusals);
+    }
+
+    @Bean
+    UnstablePeerProblems unstablePeerProblems(PeerTransport peers) {
+        return new UnstablePeerProblems(peers::unstablePeers);
     }
 
     @Bean

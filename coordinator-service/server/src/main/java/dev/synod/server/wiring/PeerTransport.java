@@ -9,6 +9,7 @@ import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,6 +83,10 @@ final class PeerTransport implements Transport, AutoCloseable {
     @Override
     public void setLevel(int inForce) {
         tcp.ifPresent(transport -> transport.setLevel(inForce));
+    }
+
+    List<NodeId> unstablePeers() {
+        return tcp.map(TcpTransport::unstablePeers).orElseGet(List::of);
     }
 
     SortedMap<NodeId, String> refusals() {

@@ -11,6 +11,7 @@ import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.server.ops.UnstablePeerProblems;
 import dev.synod.testreport.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -172,20 +173,23 @@ final class TcpTransportTest {
 
     /** So it is if the network drops large packets: the greeting is small. */
     @Test
-    void streamsThatFallSilentAgainAndAgainAreLoggedWithALikelyCause() throws Exception {
+    void streamsThatFallSilentAgainAndAgainAreReportedWithALikelyCause() throws Exception {
         try (Relay relay = new Relay(network.at(TWO))) {
             network.start(settings(TWO, Map.of(ONE, new PeerAddress(Loopback.HOST, Ports.free()))), new Heard());
-            network.start(settings(ONE, Map.of(TWO, relay.address())), heard);
+            var one = network.start(settings(ONE, Map.of(TWO, relay.address())), heard);
+            var problems = new UnstablePeerProblems(one::unstablePeers);
 
             for (int stream : List.of(1, 2, 3)) {
                 Loopback.await("a stream", PATIENT,
                         () -> log.lines(Level.INFO, "node=1 peer=2 reached").size() >= stream);
                 assertThat(log.lines(Level.WARN, "MTU")).isEmpty();
+                assertThat(problems.problems()).isEmpty();
                 relay.cut();
                 relay.heal();
             }
 
             Loopback.await("the warning", PATIENT, () -> !log.lines(Level.WARN, "MTU").isEmpty());
+            assertThat(problems.problems()).singleElement().asString().contains("peer-unstable", "Node 2", "MTU");
         }
     }
 
