@@ -86,7 +86,7 @@ final class Detours implements Transport {
     void applied(PeerMessage.RequestId command) {
         if (command.origin().equals(self)) {
             unanswered.clear();
-            search.ifPresent(RouteSearch::answered);
+            search.ifPresent(RouteSearch::stopWaiting);
         }
     }
 

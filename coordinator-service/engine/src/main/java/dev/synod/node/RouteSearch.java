@@ -4,8 +4,10 @@ import dev.synod.node.PeerMessage.AskPosition;
 import dev.synod.node.PeerMessage.ReadFrom;
 import dev.synod.node.PeerMessage.Relayed;
 import dev.synod.paxos.NodeId;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 
 /**
@@ -25,8 +27,13 @@ final class RouteSearch {
     private final NodeId self;
     private final NodeId president;
     private final long patience;
+
+    /** One is probed at each heartbeat: the president sends all its answers on the route of the last request. */
+    private final Queue<NodeId> hopsToProbe = new ArrayDeque<>();
+
     private NodeId firstHop;
-    private long detourEnds;
+    private long nextDirectProbe;
+    private long lastRequest;
     private boolean isWaiting;
     private boolean hasProbed;
     private long nextProbe;
@@ -50,6 +57,7 @@ final class RouteSearch {
             isWaiting = true;
             nextProbe = now + patience;
         }
+        lastRequest = now;
         sendThrough(firstHop, request);
     }
 
@@ -57,8 +65,9 @@ final class RouteSearch {
         direct.send(hop, hop.equals(president) ? request : new Relayed(self, president, request));
     }
 
-    /** Notes that the president gets this node's requests. */
-    void answered() {
+    /** Ends the wait for an answer, and with it the probes. */
+    void stopWaiting() {
+        hopsToProbe.clear();
         isWaiting = false;
         hasProbed = false;
     }
@@ -69,24 +78,35 @@ final class RouteSearch {
             for (var hop : peers) {
                 if (hop.number() == probe.number() && !hop.equals(firstHop) && (hasProbed || hop.equals(president))) {
                     firstHop = hop;
-                    detourEnds = now + Detours.PATIENCES * patience;
+                    nextDirectProbe = now + Detours.PATIENCES * patience;
                 }
             }
         }
-        answered();
+        stopWaiting();
     }
 
     /** @param peers the nodes that this one connects to, including the president */
     void heartbeatDue(Set<NodeId> peers, long now) {
-        if (detourEnds - now < 0 || !peers.contains(firstHop)) {
+        if (!peers.contains(firstHop)) {
             firstHop = president;
         }
-        if (isWaiting && nextProbe - now <= 0) {
-            for (var hop : hasProbed ? peers : Set.of(firstHop)) {
-                sendThrough(hop, new AskPosition(LIFE_OF_PROBES, hop.number(), List.of(), Optional.empty()));
-            }
+        if (now - lastRequest > Detours.PATIENCES * patience) {
+            stopWaiting();
+        }
+        if (isWaiting && nextProbe - now <= 0 && hopsToProbe.isEmpty()) {
+            hopsToProbe.addAll(hasProbed ? peers : Set.of(firstHop));
             hasProbed = true;
             nextProbe = now + patience;
         }
+        if (!hopsToProbe.isEmpty()) {
+            probe(hopsToProbe.remove());
+        } else if (!firstHop.equals(president) && nextDirectProbe - now <= 0) {
+            nextDirectProbe = now + Detours.PATIENCES * patience;
+            probe(president);
+        }
+    }
+
+    private void probe(NodeId hop) {
+        sendThrough(hop, new AskPosition(LIFE_OF_PROBES, hop.number(), List.of(), Optional.empty()));
     }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voter hears the president, but the president does not hear it. Are its clients served? */
 class UnheardVoterTest {
@@ -45,7 +47,7 @@ class UnheardVoterTest {
         for (int count = 1; count <= 30; count++) {
             publish();
             assertThat(events()).isEqualTo(count);
-            table.advance(Duration.ofSeconds(1)); // all together longer than a detour lasts
+            table.advance(Duration.ofSeconds(1));
         }
 
         assertThat(table.president().status().ballot()).isEqualTo(ballot);
@@ -57,6 +59,39 @@ class UnheardVoterTest {
         table.cutOneWay(voter, others.get(1));
 
         assertThat(events()).isZero();
+    }
+
+    /** The president answers on the route of the last request. So probes must not reach it together. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRouteThatBringsNoAnswersBackIsNotTaken(int other) {
+        table.cutOneWay(others.get(other), voter);
+
+        assertThat(events()).isZero();
+    }
+
+    @Test
+    void onlyTheFirstRequestWaits() {
+        publish();
+
+        for (int count = 0; count < 30; count++) {
+            var answer = table.node(voter.number()).submit(event(), Duration.ofMillis(100));
+            table.advance(Duration.ofSeconds(1));
+            assertThat(answer.join()).isInstanceOf(Answer.Done.class);
+        }
+    }
+
+    @Test
+    void aVoterWithoutRequestsStopsItsSearch() {
+        others.forEach(other -> table.cut(voter, other));
+        table.wait(table.node(voter.number()).submit(event(), WITHIN));
+        table.advance(Duration.ofSeconds(15));
+        others.forEach(other -> table.mend(voter, other));
+        var relayed = recordRelayed();
+
+        table.advance(Duration.ofSeconds(2));
+
+        assertThat(relayed).isEmpty();
     }
 
     @Test
