@@ -1,9 +1,11 @@
 package dev.synod.node;
 
+import dev.synod.node.PeerMessage.Consensus;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.node.PeerMessage.Relayed;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.KnownDisks;
+import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -90,11 +92,16 @@ final class Detours implements Transport {
         }
     }
 
-    /** Notes a message for this node, whether it came directly or not. */
-    void onMessage(NodeId origin, PeerMessage message, long now) {
+    /** Notes a message for this node. It came from {@code lastHop}, which is its origin if it came directly. */
+    void onMessage(NodeId origin, NodeId lastHop, PeerMessage message, long now) {
         if (Relayed.isAnswer(message) && hasSearch(origin)) {
-            search.orElseThrow().onAnswer(message, connected, now);
+            search.orElseThrow().onAnswer(message, lastHop, connected, now);
         }
+    }
+
+    /** Ends the search for a route to a former president. */
+    void presidencyOpened(Ballot ballot) {
+        search = search.filter(it -> it.president().equals(ballot.node()));
     }
 
     private boolean hasSearch(NodeId to) {
@@ -170,11 +177,16 @@ final class Detours implements Transport {
             return Optional.empty();
         }
         use(relayed.from(), from, now); // the answer returns the way the request came
+        onMessage(relayed.from(), from, relayed.message(), now);
         return Optional.of(relayed.message());
     }
 
     @Override
     public void send(NodeId to, PeerMessage message) {
+        if (message instanceof Consensus(Message.CatchUp request) && hasSearch(to)) {
+            direct.send(search.orElseThrow().firstHop(), message); // any voter can tell the chosen decrees
+            return;
+        }
         if (isVoter && Relayed.isRequest(message)) {
             if (!hasSearch(to) && hears(to, lastHeartbeat)) {
                 search = Optional.of(new RouteSearch(direct, self, to, patience));

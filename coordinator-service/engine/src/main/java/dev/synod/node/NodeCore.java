@@ -230,11 +230,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             return; // the message may say something that this release does not know
         }
         detours.heard(from, isMember(from), now);
+        detours.onMessage(from, from, message, now);
         handle(from, message);
     }
 
     private void handle(NodeId from, PeerMessage message) {
-        detours.onMessage(from, message, now);
         switch (message) {
             case PeerMessage.Relayed relayed -> detours.received(from, relayed, this::isMember, now)
                     .ifPresent(request -> handle(relayed.from(), request));
@@ -326,6 +326,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     private void open(Ballot ballot) {
         commands.presidencyOpened(ballot);
+        detours.presidencyOpened(ballot);
         reads.presidencyOpened();
         if (consensus.isPresiding() && isOpen()) {
             proposals = Optional.of(new CommandBatches(ballot, settings, commands, state));

@@ -51,6 +51,11 @@ final class RouteSearch {
         return president;
     }
 
+    /** The node to which requests go now: the president, or a voter that passes them on. */
+    NodeId firstHop() {
+        return firstHop;
+    }
+
     /** Sends a request on the present route, and begins to wait for any answer. */
     void send(PeerMessage request, long now) {
         if (!isWaiting) {
@@ -72,11 +77,16 @@ final class RouteSearch {
         hasProbed = false;
     }
 
-    /** The first route that answers a probe is taken. The direct one is taken also if it answers later. */
-    void onAnswer(PeerMessage answer, Set<NodeId> peers, long now) {
+    /**
+     * The first route that answers a probe is taken. The direct one is taken also if it answers later. A late answer
+     * may come back through another voter than its probe: then only that voter's route is known to work both ways.
+     */
+    void onAnswer(PeerMessage answer, NodeId lastHop, Set<NodeId> peers, long now) {
         if (answer instanceof ReadFrom probe && probe.life() == LIFE_OF_PROBES) {
+            boolean isDirect = lastHop.equals(president) || probe.number() == president.number();
+            long working = isDirect ? probe.number() : lastHop.number();
             for (var hop : peers) {
-                if (hop.number() == probe.number() && !hop.equals(firstHop) && (hasProbed || hop.equals(president))) {
+                if (hop.number() == working && !hop.equals(firstHop) && (hasProbed || hop.equals(president))) {
                     firstHop = hop;
                     nextDirectProbe = now + Detours.PATIENCES * patience;
                 }

@@ -70,6 +70,45 @@ class UnheardVoterTest {
         assertThat(events()).isZero();
     }
 
+    /** The answer to one route's probe then comes back on the next route. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aLateAnswerDoesNotSpeakForARouteThatBringsNone(int other) {
+        table.cutOneWay(others.get(other), voter);
+        table.delay(Duration.ofMillis(60));
+        events();
+
+        for (int count = 0; count < 10; count++) {
+            var read = table.node(voter.number()).read(state -> true, Duration.ofMillis(500));
+            assertThat(table.wait(read)).isInstanceOf(Answer.Done.class);
+        }
+    }
+
+    @Test
+    void aVoterOnADetourLearnsTheDecreesThatItHasMissed() {
+        publish();
+        table.cutOneWay(president, voter);
+        table.wait(table.node(president.number()).submit(event(), WITHIN));
+        table.mend(voter, president);
+        table.cutOneWay(voter, president);
+
+        assertThat(events()).isEqualTo(2);
+    }
+
+    @Test
+    void aSearchEndsWithItsPresidency() {
+        table.mend(voter, president);
+        table.lose(message -> message instanceof PeerMessage.ReadFrom);
+        var read = table.node(voter.number()).read(state -> true, WITHIN);
+        table.wait(table.node(president.number()).handOver(Optional.of(voter), WITHIN));
+        assertThat(table.wait(read)).isInstanceOf(Answer.Done.class);
+        var relayed = recordRelayed();
+
+        table.advance(Duration.ofSeconds(2));
+
+        assertThat(relayed).isEmpty();
+    }
+
     @Test
     void onlyTheFirstRequestWaits() {
         publish();
