@@ -37,8 +37,8 @@ record ApiRequest(
         for (var variable : variables) {
             if (variable instanceof String name && canChangePath(name)) {
                 var type = ProblemType.INVALID_REQUEST;
-                var detail = "each name in " + path + " must be 1 to 200 of the characters A-Z a-z 0-9 . _ : - and"
-                        + " begin with a letter or digit, not \"" + name + "\".";
+                // The name may be a user's input of any length, so the text does not repeat it.
+                var detail = "each name in " + path + " must begin with a letter or digit, and contain no / or \\.";
                 throw new SynodException.Refused(type, Problem.of(type, detail, Map.of()));
             }
         }

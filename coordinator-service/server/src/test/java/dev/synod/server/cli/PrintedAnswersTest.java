@@ -100,6 +100,17 @@ class PrintedAnswersTest {
                 .containsExactly("GET /v1/locks/ledger", "DELETE /v1/locks/ledger?reason=it%20hangs");
     }
 
+    /** A proxy that normalizes paths would send the request to another lock. */
+    @ParameterizedTest
+    @ValueSource(strings = {"tenant-1/../ledger", "tenant-1\\..\\ledger", ".."})
+    void aNameThatCouldChangeThePathIsNotSent(String name) {
+        var refused = instance.run("locks", "break", name, "--reason=see a/b");
+
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
+        assertThat(refused.said()).contains("a name must not begin with a dot");
+        assertThat(instance.requests()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"locks break ledger", "sessions end web@7", "elections transfer reports b", "pause mail"})
     void aBlankReasonIsRefusedBeforeAnyRequest(String command) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,6 +35,9 @@ public final class InstanceClient {
 
     /** An instance answers within 5 s, and the time that the request may wait for a lock. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
+
+    /** Synod would refuse such a name too. But a proxy may first resolve {@code a%2F..%2Fb} to {@code b}. */
+    private static final Pattern CHANGEABLE_PATH = Pattern.compile("[^?]*(/\\.|%2F|%5C)");
 
     private final URI url;
     private final Optional<BearerToken> token;
@@ -138,6 +142,9 @@ public final class InstanceClient {
      * is one of its problems. A proxy may answer 200 or 404 too, without asking Synod.
      */
     private Answer send(Request request, Duration within) throws IOException {
+        if (CHANGEABLE_PATH.matcher(request.path()).lookingAt()) {
+            throw new HttpReply.RefusedException(400, "a name must not begin with a dot, and must not contain / or \\");
+        }
         var answer = exchange(request, within);
         boolean isSynods = answer.status() < 300
                 ? answer.headers().containsKey("synod-position")
