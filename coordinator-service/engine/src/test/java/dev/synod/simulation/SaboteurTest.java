@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.sabotage.Saboteur;
 import dev.synod.simulation.world.Plan;
+import dev.synod.simulation.world.World;
 import dev.synod.testreport.Slow;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -26,6 +27,9 @@ class SaboteurTest {
 
     private static final int SEEDS = 200;
     private static final long STEPS = 6_000;
+
+    /** Nanoseconds between faults. After a disorderly change of president, all times to live may begin again. */
+    private static final long SELDOM = 10_000_000_000L;
 
     @ParameterizedTest
     @EnumSource
@@ -76,7 +80,7 @@ class SaboteurTest {
             case EXCLUDES_SLOW_SYNCS -> 53;
             case SPEAKS_FOR_A_LOST_DISK -> 9;
             case SENDS_ALL_AT_ONCE -> 78;
-            case FORGETS_AGES -> 111;
+            case FORGETS_AGES -> 2;
             default -> 1;
         };
     }
@@ -90,7 +94,13 @@ class SaboteurTest {
         // With peers, a node with so slow a disk does not preside.
         boolean isAlone = saboteur == Saboteur.EXCLUDES_SLOW_SYNCS;
         Plan plan = Plan.of(seed, isAlone ? Optional.of(1) : Optional.empty());
-        var manner = Simulation.Manner.of(STEPS).wiredBy(saboteur.wiring(seed));
+        if (saboteur == Saboteur.FORGETS_AGES) {
+            plan = new Plan(seed, 3, plan.clients(), plan.clocks(), World.Disks.QUICK, plan.limits(), SELDOM,
+                    Plan.Company.STEADY);
+        }
+        // It takes many hand-overs in a row until a session is overdue.
+        long steps = saboteur == Saboteur.FORGETS_AGES ? 5 * STEPS : STEPS;
+        var manner = Simulation.Manner.of(steps).wiredBy(saboteur.wiring(seed));
         Simulation simulation = new Simulation(plan, manner);
         simulation.whenNodeEnds(broken -> {});
         return simulation.run();

@@ -1,56 +1,45 @@
 package dev.synod.simulation.sabotage;
 
 import dev.synod.node.Coordinator;
-import dev.synod.node.DecreeReader;
 import dev.synod.node.Journal;
 import dev.synod.node.NodeClock;
 import dev.synod.node.NodePorts;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.NodeStatus.Role;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.PeerMessage.Consensus;
 import dev.synod.node.Transport;
-import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
-import dev.synod.paxos.Vote;
 import dev.synod.simulation.world.Machine;
 import dev.synod.simulation.world.Plan;
 import dev.synod.simulation.world.Wiring;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /** Lies about how much of a session's time is over. */
 final class TimeLies {
 
-    private static final long A_WHILE = 2_500_000_000L;
+    private static final long A_WHILE = 1_200_000_000L;
 
     /** The lies end in time for the cluster to come back to life. */
-    private static final int HAND_OVERS = 12;
+    private static final int HAND_OVERS = 25;
 
     private static final long MOST_EXCLUDED = 16_000_000_000L;
 
     private TimeLies() {}
 
-    /** Presidents hand over all the time, and nobody ever hears how old the sessions were. */
+    /** Presidents hand over all the time, and never record how old the sessions were. */
     static Wiring forgetsAges(long seed) {
         Map<NodeId, Long> last = new HashMap<>();
+        Map<NodeId, Transport> transports = new HashMap<>();
         int[] left = {HAND_OVERS};
         return new Wiring() {
             @Override
             public NodePorts ports(Machine machine, NodePorts honest) {
-                Transport transport = new TransportAround(honest.transport()) {
-                    @Override
-                    public void send(NodeId to, PeerMessage message) {
-                        if (decrees(message).noneMatch(TimeLies::recordsAges)) {
-                            super.send(to, message);
-                        }
-                    }
-                };
-                return new NodePorts(honest.journal(), transport, honest.clock(), honest.random(), honest.background());
+                transports.put(machine.id(), honest.transport());
+                return honest;
             }
 
             @Override
@@ -60,13 +49,14 @@ final class TimeLies {
                     public void received(NodeId from, PeerMessage message) {
                         super.received(from, message);
                         long now = machine.clock().nanos();
-                        last.putIfAbsent(machine.id(), now);
-                        if (honest instanceof Coordinator node
-                                && node.status().role() == NodeStatus.Role.PRESIDING
+                        if (!(honest instanceof Coordinator node && node.status().role() == Role.PRESIDING)) {
+                            last.put(machine.id(), now);
+                        } else if (message instanceof Consensus(Message.Confirmed confirmed)
                                 && now - last.getOrDefault(machine.id(), now) > A_WHILE
                                 && left[0]-- > 0) {
                             last.put(machine.id(), now);
-                            var unused = node.handOver(Optional.empty(), Duration.ofMillis(500));
+                            var request = new Message.TakeOver(confirmed.ballot(), node.status().chosenThrough());
+                            Objects.requireNonNull(transports.get(machine.id())).send(from, new Consensus(request));
                         }
                     }
                 };
@@ -114,18 +104,5 @@ final class TimeLies {
         public Instant wall() {
             return honest.wall();
         }
-    }
-
-    private static boolean recordsAges(Decree decree) {
-        return decree instanceof Decree.Payload payload && DecreeReader.recordsAges(payload);
-    }
-
-    private static Stream<Decree> decrees(PeerMessage message) {
-        return switch (message) {
-            case Consensus(Message.Accept accept) -> accept.decrees().stream();
-            case Consensus(Message.Chosen chosen) -> chosen.decrees().stream();
-            case Consensus(Message.Promise promise) -> promise.votes().stream().map(Vote::decree);
-            case PeerMessage other -> Stream.empty();
-        };
     }
 }
