@@ -46,7 +46,7 @@ final class ConsensusDriver {
         void outOfReach(NodeId peer);
     }
 
-    /** An observer is connected if its news of the president is at most this many patience times old. */
+    /** How many patience times old an observer's news of the president may be. Others do not pass it on at once. */
     private static final long OBSERVERS_PATIENCES = 4;
 
     /** The silence that is reported before any president was heard, in patience times. */
@@ -320,6 +320,15 @@ final class ConsensusDriver {
         }
     }
 
+    /** Delivers chosen decrees instead of {@link #persistThenSpeak}, if its sync can wait a turn. See decision 16. */
+    boolean deliverBeforeSync() {
+        boolean isEarly = delivery.isDue() && !hasConfigurationChanged() && writer.postponeSync();
+        if (isEarly) {
+            delivery.deliver();
+        }
+        return isEarly;
+    }
+
     private void synced(long nanos) {
         speed.synced(now, nanos);
         patience.ownSyncsTake(speed.sustainedSync(), now);
@@ -347,12 +356,9 @@ final class ConsensusDriver {
         }
     }
 
-    /**
-     * Returns whether a change of the configuration has begun or ended. The journal must then know it before any peer
-     * does: the removed members may be stopped soon.
-     */
+    /** Whether a change has begun or ended. The journal must know it before any peer: removed members may stop soon. */
     private boolean noticeConfiguration() {
-        if (settled == paxos.isSettled() && governing.equals(paxos.governing())) {
+        if (!hasConfigurationChanged()) {
             return false;
         }
         settled = paxos.isSettled();
@@ -361,6 +367,10 @@ final class ConsensusDriver {
         right.check();
         writer.bindAll();
         return true;
+    }
+
+    private boolean hasConfigurationChanged() {
+        return settled != paxos.isSettled() || !governing.equals(paxos.governing());
     }
 
     private void count() {
@@ -476,21 +486,11 @@ final class ConsensusDriver {
     }
 
     NodeStatus.Role role() {
-        if (presiding) {
-            return NodeStatus.Role.PRESIDING;
-        }
-        if (paxos.isPreparing()) {
-            return NodeStatus.Role.PREPARING;
-        }
-        if (!paxos.isVoter()) {
-            return NodeStatus.Role.OBSERVING;
-        }
-        return paxos.isProbing() ? NodeStatus.Role.PROBING : NodeStatus.Role.FOLLOWING;
+        return NodeStatus.Role.of(paxos);
     }
 
     /** Whether this node recently heard a president, or a quorum confirmed this node as president. */
     boolean isConnected() {
-        // Observers get news through other nodes, which do not pass it on at once.
         return isConnected(paxos.isVoter() ? patience.usual() : OBSERVERS_PATIENCES * patience.usual());
     }
 

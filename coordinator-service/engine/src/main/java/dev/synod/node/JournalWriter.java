@@ -44,12 +44,13 @@ final class JournalWriter {
 
     private long durable;
     private boolean isDiskFull;
+    private boolean isPostponed;
     private long triedAt;
 
     /**
      * @param heartbeat the interval between heartbeats, in nanoseconds
      * @param synced gets the nanoseconds that each sync took, on the loop
-     * @param wake causes another turn; called by the journal's thread
+     * @param wake causes another turn; any thread may call it
      */
     JournalWriter(NodePorts ports, DiskSpeed speed, long heartbeat, LongConsumer synced, Runnable wake) {
         this.ports = ports;
@@ -127,7 +128,26 @@ final class JournalWriter {
         return !isDiskFull;
     }
 
+    /**
+     * Leaves a sync that would block the loop to the next turn, and causes that turn. Returns false if no such sync is
+     * due, or if it was postponed already. The messages wait for it as always.
+     */
+    boolean postponeSync() {
+        if (isPostponed || isDiskFull || running.isPresent() || durable == appended || syncThread().isPresent()) {
+            return false;
+        }
+        isPostponed = true;
+        ports.transport().flush();
+        wake.run();
+        return true;
+    }
+
+    private Optional<Executor> syncThread() {
+        return isDiskFull || !speed.isWorthAThread() ? Optional.empty() : journal.syncThread();
+    }
+
     private void begin(boolean wait) {
+        isPostponed = false;
         ports.transport().flush();
         long now = ports.clock().nanos();
         if (isDiskFull && now - triedAt < heartbeat) {
@@ -135,8 +155,7 @@ final class JournalWriter {
         }
         triedAt = now;
         var sync = new Sync(appended, now);
-        Optional<Executor> thread =
-                wait || isDiskFull || !speed.isWorthAThread() ? Optional.empty() : journal.syncThread();
+        Optional<Executor> thread = wait ? Optional.empty() : syncThread();
         if (thread.isEmpty()) {
             end(sync);
             return;

@@ -54,11 +54,10 @@ final class Mailbox {
         return true;
     }
 
-    /** Queues {@code work} even if the mailbox is full. For results of tasks that the loop itself has started. */
-    void putAlways(Runnable work) {
+    /** As {@link #add}, even if the mailbox is full. For results of tasks that the loop itself has started. */
+    void addAlways(Runnable work) {
         waiting.incrementAndGet();
         inputs.add(new Input(work, () -> {}));
-        wake();
         if (closed) {
             refuseAll();
         }

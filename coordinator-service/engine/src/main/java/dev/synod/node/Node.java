@@ -88,7 +88,7 @@ public final class Node implements Coordinator, Transport.Inbox {
         mailbox = new Mailbox(settings.limits().mailbox());
         limits = settings.limits().messages();
         isJournalRemote = ports.journal().isRemote();
-        core = new NodeCore(settings, ports, mailbox::putAlways);
+        core = new NodeCore(settings, ports, this::later);
         status = new AtomicReference<>(core.status(0));
     }
 
@@ -113,6 +113,14 @@ public final class Node implements Coordinator, Transport.Inbox {
             isWhole = true;
         } finally {
             working.unlock();
+        }
+    }
+
+    /** Queues the node's own work. After a turn, its thread looks into the mailbox anyway. */
+    private void later(Runnable work) {
+        mailbox.addAlways(work);
+        if (!working.isHeldByCurrentThread()) {
+            mailbox.wake();
         }
     }
 

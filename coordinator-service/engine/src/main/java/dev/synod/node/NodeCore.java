@@ -107,7 +107,9 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         do {
             expiries.proposeDue(now);
             forwardOrPropose();
-            consensus.persistThenSpeak(maintenance.willCompact());
+            if (commands.size() == 0 || maintenance.willCompact() || !consensus.deliverBeforeSync()) {
+                consensus.persistThenSpeak(maintenance.willCompact());
+            }
             answerConfirmed();
         } while (hasWork() && ports.clock().nanos() - now < heartbeat); // even with a slow disk, timers must run
         consensus.endTurn();

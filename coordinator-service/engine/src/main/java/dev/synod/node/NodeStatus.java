@@ -4,6 +4,7 @@ import dev.synod.coordination.StateMeter;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.NodeId;
+import dev.synod.paxos.PaxosNode;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,20 @@ public record NodeStatus(
         PROBING,
         PREPARING,
         PRESIDING,
-        OBSERVING
+        OBSERVING;
+
+        static Role of(PaxosNode paxos) {
+            if (paxos.isPresiding()) {
+                return PRESIDING;
+            }
+            if (paxos.isPreparing()) {
+                return PREPARING;
+            }
+            if (!paxos.isVoter()) {
+                return OBSERVING;
+            }
+            return paxos.isProbing() ? PROBING : FOLLOWING;
+        }
     }
 
     /**
