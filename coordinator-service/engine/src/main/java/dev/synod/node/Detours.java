@@ -183,7 +183,9 @@ final class Detours implements Transport {
 
     @Override
     public void send(NodeId to, PeerMessage message) {
-        if (message instanceof Consensus(Message.CatchUp request) && hasSearch(to)) {
+        if (message instanceof Consensus(Message.Prepare prepare)) {
+            search = Optional.empty(); // a candidate must learn from the voter whose promise is the most advanced
+        } else if (message instanceof Consensus(Message.CatchUp request) && hasSearch(to)) {
             direct.send(search.orElseThrow().firstHop(), message); // any voter can tell the chosen decrees
             return;
         }

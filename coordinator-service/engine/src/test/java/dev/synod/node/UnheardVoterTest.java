@@ -7,6 +7,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +94,23 @@ class UnheardVoterTest {
         table.cutOneWay(voter, president);
 
         assertThat(events()).isEqualTo(2);
+    }
+
+    @Test
+    void aSuccessorAsksTheFormerPresidentItselfForWhatItHasMissed() {
+        others.subList(1, 3).forEach(other -> table.cutOneWay(voter, other));
+        publish();
+        table.kill(others.get(0));
+        table.cut(president, voter);
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.ChosenThrough news));
+        table.wait(table.node(president.number()).submit(event(), WITHIN));
+        table.mend(voter, president);
+        others.forEach(other -> table.mend(voter, other));
+
+        var unused = table.node(president.number()).handOver(Optional.of(voter), WITHIN);
+        table.advance(Duration.ofMillis(200));
+
+        assertThat(table.node(voter.number()).status().role()).isEqualTo(NodeStatus.Role.PRESIDING);
     }
 
     @Test
