@@ -141,6 +141,16 @@ class LeaseTest {
         assertThat(instance.run("lock", "ledger", "--", "true").exitCode()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"lock, a/../b", "lead, a/../b"})
+    void aNameThatCouldChangeThePathIsRefusedInOneLine(String verb, String name) {
+        var refused = instance.run(verb, name, "--", "true");
+
+        assertThat(refused.exitCode()).as(refused.said()).isNotZero();
+        assertThat(refused.said()).contains("a name must begin with a letter or digit").doesNotContain("Exception");
+        assertThat(instance.requests()).isEmpty();
+    }
+
     /** Lets the candidate lead, in the term that the supplier says at that moment. */
     private void leads(IntSupplier term) {
         instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")

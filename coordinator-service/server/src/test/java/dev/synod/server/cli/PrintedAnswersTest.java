@@ -107,7 +107,7 @@ class PrintedAnswersTest {
         var refused = instance.run("locks", "break", name, "--reason=see a/b");
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
-        assertThat(refused.said()).contains("a name must not begin with a dot");
+        assertThat(refused.said()).contains("a name must begin with a letter or digit");
         assertThat(instance.requests()).isEmpty();
     }
 

@@ -54,7 +54,7 @@ public record HttpReply(int status, String body) {
 
         private final int status;
 
-        RefusedException(int status, String summary) {
+        private RefusedException(int status, String summary) {
             super(summary);
             this.status = status;
         }

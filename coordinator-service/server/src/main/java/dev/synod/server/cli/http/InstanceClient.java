@@ -1,6 +1,8 @@
 package dev.synod.server.cli.http;
 
 import dev.synod.api.BearerToken;
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
 import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.Answer;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
@@ -143,7 +145,9 @@ public final class InstanceClient {
      */
     private Answer send(Request request, Duration within) throws IOException {
         if (CHANGEABLE_PATH.matcher(request.path()).lookingAt()) {
-            throw new HttpReply.RefusedException(400, "a name must not begin with a dot, and must not contain / or \\");
+            var detail = "a name must begin with a letter or digit, and contain no / or \\.";
+            var problem = Problem.of(ProblemType.INVALID_REQUEST, detail, Map.of());
+            return new Answer(problem.status(), Map.of(), JSON.writeValueAsBytes(problem));
         }
         var answer = exchange(request, within);
         boolean isSynods = answer.status() < 300
