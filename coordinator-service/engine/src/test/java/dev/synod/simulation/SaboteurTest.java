@@ -89,18 +89,25 @@ class SaboteurTest {
         return saboteur.caughtBy().stream().map(Law::name).anyMatch(failure.law()::equals);
     }
 
-    /** A sabotaged node that sees itself broken just ends: it is the onlookers' eyes that are on trial. */
     private static Report run(Saboteur saboteur, long seed) {
-        // With peers, a node with so slow a disk does not preside.
-        boolean isAlone = saboteur == Saboteur.EXCLUDES_SLOW_SYNCS;
-        Plan plan = Plan.of(seed, isAlone ? Optional.of(1) : Optional.empty());
-        if (saboteur == Saboteur.FORGETS_AGES) {
-            plan = new Plan(seed, 3, plan.clients(), plan.clocks(), World.Disks.QUICK, plan.limits(), SELDOM,
-                    Plan.Company.STEADY);
-        }
-        // It takes many hand-overs in a row until a session is overdue.
-        long steps = saboteur == Saboteur.FORGETS_AGES ? 5 * STEPS : STEPS;
-        var manner = Simulation.Manner.of(steps).wiredBy(saboteur.wiring(seed));
+        Plan plan = Plan.of(seed, Optional.empty());
+        return switch (saboteur) {
+            // With peers, a node with so slow a disk does not preside.
+            case EXCLUDES_SLOW_SYNCS -> run(saboteur, Plan.of(seed, Optional.of(1)), STEPS);
+            // It takes many hand-overs in a row until a session is overdue.
+            case FORGETS_AGES -> run(saboteur, calm(plan), 5 * STEPS);
+            default -> run(saboteur, plan, STEPS);
+        };
+    }
+
+    private static Plan calm(Plan plan) {
+        return new Plan(plan.seed(), 3, plan.clients(), plan.clocks(), World.Disks.QUICK, plan.limits(), SELDOM,
+                Plan.Company.STEADY);
+    }
+
+    /** A sabotaged node that sees itself broken just ends: it is the onlookers' eyes that are on trial. */
+    private static Report run(Saboteur saboteur, Plan plan, long steps) {
+        var manner = Simulation.Manner.of(steps).wiredBy(saboteur.wiring(plan.seed()));
         Simulation simulation = new Simulation(plan, manner);
         simulation.whenNodeEnds(broken -> {});
         return simulation.run();
