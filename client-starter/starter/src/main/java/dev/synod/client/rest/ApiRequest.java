@@ -2,6 +2,7 @@ package dev.synod.client.rest;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import dev.synod.api.http.PathNames;
 import dev.synod.client.SynodException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,20 +33,15 @@ record ApiRequest(
 
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
 
-    /** Synod would refuse such a name too. But a proxy may first resolve {@code a%2F..%2Fb} to {@code b}. */
     ApiRequest {
         for (var variable : variables) {
-            if (variable instanceof String name && canChangePath(name)) {
+            if (variable instanceof String name && PathNames.canChangePath(name)) {
                 var type = ProblemType.INVALID_REQUEST;
                 // The name may be a user's input of any length, so the text does not repeat it.
-                var detail = "each name in " + path + " must begin with a letter or digit, and contain no / or \\.";
+                var detail = "each name in " + path + " " + PathNames.RULE;
                 throw new SynodException.Refused(type, Problem.of(type, detail, Map.of()));
             }
         }
-    }
-
-    private static boolean canChangePath(String name) {
-        return name.isEmpty() || name.charAt(0) == '.' || name.indexOf('/') >= 0 || name.indexOf('\\') >= 0;
     }
 
     ApiRequest withPatienceAtMost(Duration limit) {

@@ -1,7 +1,8 @@
 /**
  * HTTP for clients of Synod: the starter and the command line.
  *
- * <p>Door: {@link dev.synod.api.http.HttpConnection}. Imports: {@code api.host}, {@code java}, jspecify.
+ * <p>Door: {@link dev.synod.api.http.HttpConnection}, {@link dev.synod.api.http.PathNames}.
+ * Imports: {@code api.host}, {@code java}, jspecify.
  *
  * <p>Read first: {@link dev.synod.api.http.HttpConnection}.
  */

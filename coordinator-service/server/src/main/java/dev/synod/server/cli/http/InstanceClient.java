@@ -7,17 +7,21 @@ import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.Answer;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
 import dev.synod.api.http.HttpConnection.Request;
+import dev.synod.api.http.PathNames;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,9 +41,6 @@ public final class InstanceClient {
 
     /** An instance answers within 5 s, and the time that the request may wait for a lock. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
-
-    /** Synod would refuse such a name too. But a proxy may first resolve {@code a%2F..%2Fb} to {@code b}. */
-    private static final Pattern CHANGEABLE_PATH = Pattern.compile("[^?]*(/\\.|%2F|%5C)");
 
     private final URI url;
     private final Optional<BearerToken> token;
@@ -144,9 +145,8 @@ public final class InstanceClient {
      * is one of its problems. A proxy may answer 200 or 404 too, without asking Synod.
      */
     private Answer send(Request request, Duration within) throws IOException {
-        if (CHANGEABLE_PATH.matcher(request.path()).lookingAt()) {
-            var detail = "a name must begin with a letter or digit, and contain no / or \\.";
-            var problem = Problem.of(ProblemType.INVALID_REQUEST, detail, Map.of());
+        if (segments(request.path()).anyMatch(PathNames::canChangePath)) {
+            var problem = Problem.of(ProblemType.INVALID_REQUEST, "a name " + PathNames.RULE, Map.of());
             return new Answer(problem.status(), Map.of(), JSON.writeValueAsBytes(problem));
         }
         var answer = exchange(request, within);
@@ -157,6 +157,13 @@ public final class InstanceClient {
             throw new IOException(HttpConnection.notSynods(url, answer.status()));
         }
         return answer;
+    }
+
+    private static Stream<String> segments(String target) {
+        return Pattern.compile("/")
+                .splitAsStream(target.replaceFirst("\\?.*", ""))
+                .skip(1)
+                .map(segment -> URLDecoder.decode(segment, StandardCharsets.UTF_8));
     }
 
     private Answer exchange(Request request, Duration within) throws IOException {
