@@ -141,9 +141,9 @@ final class ConsensusDriver {
     }
 
     /** Call this once per heartbeat interval. If a heartbeat is sent, {@code sent} gets its number. */
-    void heartbeatDue(LongConsumer sent) {
+    void heartbeatDue(Optional<NodeId> relay, LongConsumer sent) {
         perform(right.heartbeatDue());
-        var effects = paxos.onHeartbeatDue();
+        var effects = paxos.onHeartbeatDue(relay);
         if (presiding) {
             sent.accept(paxos.beat());
         }

@@ -1,11 +1,9 @@
 package dev.synod.node;
 
-import dev.synod.node.PeerMessage.Consensus;
 import dev.synod.node.PeerMessage.PresidentNews;
 import dev.synod.node.PeerMessage.Relayed;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.KnownDisks;
-import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -104,6 +102,11 @@ final class Detours implements Transport {
         search = search.filter(it -> it.president().equals(ballot.node()));
     }
 
+    /** The voter that passes on this voter's requests; empty unless the president is heard but does not hear. */
+    Optional<NodeId> relay() {
+        return search.flatMap(RouteSearch::relay);
+    }
+
     private boolean hasSearch(NodeId to) {
         return search.isPresent() && search.get().president().equals(to);
     }
@@ -183,12 +186,6 @@ final class Detours implements Transport {
 
     @Override
     public void send(NodeId to, PeerMessage message) {
-        if (message instanceof Consensus(Message.Prepare prepare)) {
-            search = Optional.empty(); // a candidate must learn from the voter whose promise is the most advanced
-        } else if (message instanceof Consensus(Message.CatchUp request) && hasSearch(to)) {
-            direct.send(search.orElseThrow().firstHop(), message); // any voter can tell the chosen decrees
-            return;
-        }
         if (isVoter && Relayed.isRequest(message)) {
             if (!hasSearch(to) && hears(to, lastHeartbeat)) {
                 search = Optional.of(new RouteSearch(direct, self, to, patience));

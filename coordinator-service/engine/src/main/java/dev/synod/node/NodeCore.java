@@ -133,7 +133,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void heartbeatDue() {
-        consensus.heartbeatDue(beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
+        consensus.heartbeatDue(detours.relay(), beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
         reads.heartbeatDue(now);
         detours.heartbeatDue(consensus.isVoter(), this::isMember, now);
         proposals.ifPresent(CommandBatches::heartbeatDue);
@@ -148,10 +148,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     // ---- to the president
 
-    /**
-     * Whether this node has applied the opening of the current presidency. Before that, it sends no requests to the
-     * president.
-     */
+    /** Whether this node has applied the opening of the current presidency. Only then does it send requests. */
     private boolean isOpen() {
         return presidency().equals(Optional.of(consensus.delivery().opened()));
     }
@@ -327,9 +324,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void open(Ballot ballot) {
-        commands.presidencyOpened(ballot);
-        detours.presidencyOpened(ballot);
-        reads.presidencyOpened();
+        redirectRequests(ballot);
         if (consensus.isPresiding() && isOpen()) {
             proposals = Optional.of(new CommandBatches(ballot, settings, commands, state));
             expirations.start(now);
@@ -339,6 +334,12 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             transfer.succeeded();
         }
         expirations.forgetAges();
+    }
+
+    private void redirectRequests(Ballot opened) {
+        commands.presidencyOpened(opened);
+        detours.presidencyOpened(opened);
+        reads.presidencyOpened();
     }
 
     private void apply(Position position, CommandEnvelope envelope) {
@@ -389,8 +390,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     public void install(SnapshotContents contents) {
         state.replace(contents.state());
         commands.ledgerSkipped();
-        commands.presidencyOpened(contents.foundation().opened());
-        reads.presidencyOpened();
+        redirectRequests(contents.foundation().opened());
         expirations.replaceAll(state.running(), now);
     }
 

@@ -51,9 +51,9 @@ final class RouteSearch {
         return president;
     }
 
-    /** The node to which requests go now: the president, or a voter that passes them on. */
-    NodeId firstHop() {
-        return firstHop;
+    /** The voter that passes requests on; empty if they go to the president directly. */
+    Optional<NodeId> relay() {
+        return firstHop.equals(president) ? Optional.empty() : Optional.of(firstHop);
     }
 
     /** Sends a request on the present route, and begins to wait for any answer. */

@@ -91,7 +91,7 @@ final class Learner {
 
     /**
      * Handles the president's message that all slots up to {@code through} are chosen. If this node voted in the same
-     * ballot, its vote is the chosen decree. Otherwise it asks the president for the decrees.
+     * ballot, its vote is the chosen decree. Otherwise it asks for the decrees.
      */
     void chosen(NodeId president, Ballot ballot, Slot through) {
         if (through.equals(Slot.ZERO)) {
@@ -112,7 +112,7 @@ final class Learner {
         deliverFrom(first);
         var next = chosenThrough().next();
         if (!next.isAbove(told) && missing.isOverdue(next, told)) {
-            requestCatchUp(president, told);
+            requestCatchUp(missing.sourceInPlaceOf(president), told);
         }
     }
 

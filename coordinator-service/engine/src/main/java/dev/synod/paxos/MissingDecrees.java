@@ -14,6 +14,7 @@ final class MissingDecrees {
      * The latest request.
      *
      * @param through the last slot that was missing then
+     * @param at when it was first sent. Measured from a copy, each answer would seem too quick
      */
     private record Request(NodeId to, Slot from, Slot through, long at) {}
 
@@ -27,13 +28,20 @@ final class MissingDecrees {
     private Optional<Request> asked = Optional.empty();
     private Optional<NodeId> source = Optional.empty();
     private RepeatTimer repeats = newTimer();
+    private Optional<NodeId> relay = Optional.empty();
 
     private static RepeatTimer newTimer() {
         return new RepeatTimer(1, 1, LONGEST_WAIT);
     }
 
-    void heartbeatDue() {
+    void heartbeatDue(Optional<NodeId> relay) {
         heartbeats++;
+        this.relay = relay;
+    }
+
+    /** Whom to ask for decrees that the president says are chosen. Any voter that has learned them can answer. */
+    NodeId sourceInPlaceOf(NodeId president) {
+        return relay.orElse(president);
     }
 
     /** Allows the next request at once: a peer may have failed, or this node has another ledger now. */
@@ -86,10 +94,11 @@ final class MissingDecrees {
     }
 
     private boolean ask(NodeId peer, Slot next, Slot through) {
-        if (asked.filter(request -> request.to().equals(peer) && request.from().equals(next)).isPresent()) {
+        var original = asked.filter(request -> request.to().equals(peer) && request.from().equals(next));
+        if (original.isPresent()) {
             repeats(peer).repeated(heartbeats);
         }
-        asked = Optional.of(new Request(peer, next, through, heartbeats));
+        asked = Optional.of(new Request(peer, next, through, original.map(Request::at).orElse(heartbeats)));
         return true;
     }
 

@@ -319,9 +319,12 @@ public final class PaxosNode {
         return effects.taken();
     }
 
-    /** Call this once per heartbeat interval. Repeats unanswered requests; a president sends its heartbeat. */
-    public List<Effect> onHeartbeatDue() {
-        learner.missing().heartbeatDue();
+    /**
+     * Call this once per heartbeat interval. Repeats unanswered requests; a president sends its heartbeat. If the
+     * president does not hear this node, {@code relay} is a voter that does: it is asked for missed decrees instead.
+     */
+    public List<Effect> onHeartbeatDue(Optional<NodeId> relay) {
+        learner.missing().heartbeatDue(relay);
         proposer.onHeartbeatDue();
         return effects.taken();
     }
@@ -480,10 +483,7 @@ public final class PaxosNode {
         }
     }
 
-    /**
-     * Handles a message from the president of {@code ballot}. Ignores it if this node promised or heard a higher
-     * ballot.
-     */
+    /** Handles a message from the president of {@code ballot}, unless this node promised or heard a higher one. */
     private void hear(Ballot ballot, NodeId from) {
         boolean outdated = presidency().filter(ballot::isBelow).isPresent();
         if (outdated || ballot.isBelow(acceptor.promised()) || !ballot.node().equals(from)) {

@@ -96,6 +96,32 @@ class UnheardVoterTest {
         assertThat(events()).isEqualTo(2);
     }
 
+    /** The missed decrees need several answers. A request is repeated only until it is known how long one takes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aVoterOnSlowLinksDoesNotAskForDecreesThatAreOnTheirWay(boolean isOnDetour) {
+        publish();
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.CatchUp request));
+        table.cutOneWay(president, voter);
+        for (int count = 0; count < 24; count++) {
+            table.wait(LargeEvents.publish(table.president(), session, "large", 4));
+        }
+        table.mend(voter, president);
+        if (isOnDetour) {
+            table.cutOneWay(voter, president);
+        }
+        var requests = new ArrayList<Message.CatchUp>();
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.CatchUp it) && !requests.add(it));
+        table.delay(Duration.ofMillis(80));
+
+        table.advance(Duration.ofSeconds(3));
+
+        assertThat(events()).isEqualTo(1);
+        assertThat(requests.stream().filter(request -> !request.equals(requests.getFirst())))
+                .hasSizeGreaterThan(1)
+                .doesNotHaveDuplicates();
+    }
+
     @Test
     void aSuccessorAsksTheFormerPresidentItselfForWhatItHasMissed() {
         others.subList(1, 3).forEach(other -> table.cutOneWay(voter, other));

@@ -66,7 +66,7 @@ class BytesInFlightTest {
 
         var again = new ArrayList<Accept>();
         for (int beat = 0; beat < 3; beat++) {
-            again.addAll(accepts(node.onHeartbeatDue()));
+            again.addAll(accepts(node.onHeartbeatDue(Optional.empty())));
         }
 
         assertThat(again).isNotEmpty().allMatch(accept -> bytes(List.of(accept)) <= MESSAGE + MEGABYTE);
@@ -88,7 +88,7 @@ class BytesInFlightTest {
     private int copiesWithin(int heartbeats) {
         int copies = 0;
         for (int beat = 0; beat < heartbeats; beat++) {
-            copies += accepts(node.onHeartbeatDue()).size();
+            copies += accepts(node.onHeartbeatDue(Optional.empty())).size();
         }
         return copies;
     }
@@ -97,7 +97,7 @@ class BytesInFlightTest {
     void aNodeBehindASlowLinkAsksForTheSameDecreesFewTimes() {
         int asked = 0;
         for (int beat = 1; beat <= 40; beat++) {
-            asked += requests(node.onHeartbeatDue());
+            asked += requests(node.onHeartbeatDue(Optional.empty()));
             asked += requests(node.received(TWO, new Heartbeat(PREDECESSOR, beat, new Slot(8))));
         }
         assertThat(asked).isBetween(3, 6);
@@ -105,7 +105,7 @@ class BytesInFlightTest {
 
     @Test
     void aNodeAsksForNothingThatIsOnItsWay() {
-        node.onHeartbeatDue();
+        node.onHeartbeatDue(Optional.empty());
         assertThat(requests(node.received(TWO, new Heartbeat(PREDECESSOR, 1, new Slot(8))))).isEqualTo(1);
 
         var part = new Chosen(new Slot(1), List.of(decree(MEGABYTE)), new Slot(1));

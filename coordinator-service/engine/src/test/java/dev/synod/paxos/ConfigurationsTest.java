@@ -93,10 +93,11 @@ class ConfigurationsTest {
             said(alone.onPatienceOver());
             said(alone.propose(List.of(change(ONE, TWO))));
 
-            assertThat(said(alone.onHeartbeatDue())).contains(new Prepare(new Ballot(1, ONE), new Slot(5)));
+            assertThat(said(alone.onHeartbeatDue(Optional.empty())))
+                    .contains(new Prepare(new Ballot(1, ONE), new Slot(5)));
             said(alone.received(TWO, new Promise(DISK, new Ballot(1, ONE), List.of(), Slot.ZERO)));
 
-            assertThat(said(alone.onHeartbeatDue())).noneMatch(Prepare.class::isInstance);
+            assertThat(said(alone.onHeartbeatDue(Optional.empty()))).noneMatch(Prepare.class::isInstance);
         }
 
         @Test
@@ -150,7 +151,8 @@ class ConfigurationsTest {
 
             said(node, ONE, node.received(TWO, new Promise(DISK, new Ballot(1, ONE), List.of(reported), Slot.ZERO)));
             assertThat(node.isPresiding()).as("of 2, 3 and 4 only 2 has promised").isFalse();
-            assertThat(said(node, ONE, node.onHeartbeatDue())).contains(new Prepare(new Ballot(1, ONE), new Slot(1)));
+            assertThat(said(node, ONE, node.onHeartbeatDue(Optional.empty())))
+                    .contains(new Prepare(new Ballot(1, ONE), new Slot(1)));
             said(node, ONE, node.received(FOUR, new Promise(DISK, new Ballot(1, ONE), List.of(), Slot.ZERO)));
 
             assertThat(node.isPresiding()).isTrue();

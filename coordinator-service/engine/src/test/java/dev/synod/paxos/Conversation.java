@@ -50,7 +50,8 @@ final class Conversation {
             case "start", "restart" -> rest.forEach(word -> start(node(word)));
             case "crash" -> rest.forEach(word -> present.remove(node(word)));
             case "patience" -> does(node(rest.getFirst()), paxosNode(rest.getFirst()).onPatienceOver());
-            case "heartbeat" -> does(node(rest.getFirst()), paxosNode(rest.getFirst()).onHeartbeatDue());
+            case "heartbeat" ->
+                does(node(rest.getFirst()), paxosNode(rest.getFirst()).onHeartbeatDue(Optional.empty()));
             case "silent" -> does(node(rest.getFirst()), paxosNode(rest.getFirst()).onQuorumSilent());
             case "handover" -> does(node(rest.getFirst()), paxosNode(rest.getFirst()).handOver(Optional.empty()));
             case "propose" -> does(
