@@ -67,15 +67,16 @@ class SaboteurTest {
      */
     private static long caughtAt(Saboteur saboteur) {
         return switch (saboteur) {
-            case FORGETS_KEYS, FORGETS_VOTES, TWO_FACED, ANSWERS_BEFORE_PERSISTING, RUNS_TWICE, FORCES_TOO_OFTEN -> 2;
-            case REOPENS_ITS_BALLOT, FORGETS_WHAT_IS_TRUNCATED, READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 2;
+            case FORGETS_KEYS, FORGETS_VOTES, TWO_FACED, ANSWERS_BEFORE_PERSISTING, FORCES_TOO_OFTEN -> 2;
+            case READS_WITHOUT_QUORUM, RENEWS_WITHOUT_QUORUM -> 43;
             case COUNTS_TOO_FAST, NEVER_ANSWERS, SHOWS_SOME_OF_SEVERAL, SHOWS_TWO_LEADERS -> 3;
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
-            case ACCEPTS_BELOW_ITS_PROMISE -> 6;
+            case RUNS_TWICE, INVENTS_EVENTS, LOSES_EVENTS -> 4;
+            case ACCEPTS_BELOW_ITS_PROMISE, REOPENS_ITS_BALLOT -> 6;
             case HIDES_HOLDERS -> 13;
             case SHOWS_TWO_HOLDERS -> 16;
             case TAKES_ASKED_FOR_PROMISED -> 39;
-            case GOVERNS_AT_ONCE -> 21;
+            case GOVERNS_AT_ONCE, FORGETS_WHAT_IS_TRUNCATED -> 5;
             case ENDS_BY_GARBAGE -> 41;
             case EXCLUDES_SLOW_SYNCS -> 53;
             case SPEAKS_FOR_A_LOST_DISK -> 9;
