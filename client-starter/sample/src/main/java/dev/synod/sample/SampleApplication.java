@@ -60,8 +60,9 @@ public class SampleApplication {
         private SharedDatabase() {}
 
         static void run(String port) throws SQLException, InterruptedException {
-            Server.createTcpServer("-tcpPort", port, "-ifNotExists").start();
-            System.out.println("database: jdbc:h2:tcp://localhost:" + port + "/mem:shop;DB_CLOSE_DELAY=-1");
+            System.setProperty("h2.bindAddress", "127.0.0.1"); // it has no password
+            var server = Server.createTcpServer("-tcpPort", port, "-ifNotExists").start();
+            System.out.println("database: jdbc:h2:tcp://localhost:" + server.getPort() + "/mem:shop;DB_CLOSE_DELAY=-1");
             new CountDownLatch(1).await();
         }
     }
