@@ -32,9 +32,10 @@ public final class LocalRequestFilter extends HttpFilter implements DirectFilter
     /**
      * Names that nobody can register in the public DNS: those without a dot, such as a container's, and those below
      * {@code localhost} (RFC 6761) and {@code internal} (reserved by ICANN), such as {@code host.docker.internal}.
+     * Another single name with a final dot is a top-level domain, which may have a site.
      */
-    private static final Pattern LOCAL =
-            Pattern.compile("[^.:\\[\\]]+|.+\\.localhost|.+\\.internal|127(\\.[0-9]{1,3}){3}|\\[(::|(0:){7})1\\]");
+    private static final Pattern LOCAL = Pattern.compile(
+            "[^.:\\[\\]]+|((.+\\.)?localhost|.+\\.internal)\\.?|127(\\.[0-9]{1,3}){3}|\\[(::|(0:){7})1\\]");
 
     private final transient JsonMapper mapper;
     private final Set<String> others;
@@ -105,7 +106,6 @@ public final class LocalRequestFilter extends HttpFilter implements DirectFilter
 
     private boolean matches(String host) {
         String name = host.toLowerCase(Locale.ROOT);
-        name = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-        return LOCAL.matcher(name).matches() || others.contains(name);
+        return LOCAL.matcher(name).matches() || others.contains(name.replaceFirst("\\.$", ""));
     }
 }

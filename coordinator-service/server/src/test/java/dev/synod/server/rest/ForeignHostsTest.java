@@ -48,6 +48,7 @@ class ForeignHostsTest {
                 "localhost.evil.example",
                 "127.0.0.1.evil.example",
                 "internal.example",
+                "example.",
                 "10.0.0.1",
                 "0.0.0.0:7171",
                 "[2001:db8::1]:7171"
