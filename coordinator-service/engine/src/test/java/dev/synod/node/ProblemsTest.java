@@ -170,7 +170,23 @@ class ProblemsTest {
 
         var problem = people.problems(president, ReadAccess.ALL).getFirst();
         assertThat(problem.code()).isEqualTo("no-president");
-        assertThat(problem.remedy().orElseThrow()).startsWith("Start the voters that are down.");
+        assertThat(problem.remedy().orElseThrow())
+                .startsWith("Start the voters that are down.")
+                .contains("synod snapshot", "synod restore");
+    }
+
+    /** Its clients are served through another voter, but the cluster would stop if that one failed. */
+    @Test
+    void aVoterKnowsThatItHearsThePresidentOnlyThroughAnother() {
+        var president = people.table().president().status().self();
+        var voter = people.table().others(people.table().president()).getFirst();
+        people.table().cutOneWay(president, voter.status().self());
+        people.advance(Duration.ofSeconds(15));
+
+        assertThat(people.problems(voter, ReadAccess.ALL)).singleElement().satisfies(problem -> {
+            assertThat(problem.code()).isEqualTo("node-silent");
+            assertThat(problem.about()).contains(new Subject(Subject.Kind.node, president.toString()));
+        });
     }
 
     /** It follows the president like any other, but the cluster would stop if one more voter failed. */

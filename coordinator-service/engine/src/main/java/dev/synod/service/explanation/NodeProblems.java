@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 /**
  * Finds problems of a node and of the members that it hears from. The alerts for Prometheus have the same bounds.
  *
- * <p>Only the president hears from every member. Other voters know who has a connection to them.
+ * <p>Only the president hears from every member. Other voters hear the president, and know who has a connection
+ * to them.
  */
 public final class NodeProblems {
 
@@ -53,6 +54,9 @@ public final class NodeProblems {
     private static final String START_OR_ASK_IT = "If it is down, read why in the last lines of its log, and start it"
             + " with the same data. If it runs, its disk may be new: run synod doctor --url with that node's address,"
             + " and check the network between the nodes.";
+
+    private static final String IF_DISKS_ARE_LOST = " Do not remove members to get a majority. If half of the voters or"
+            + " more have lost their data, run synod snapshot at another one, and synod restore for a new cluster.";
 
     private static final String CATCH_UP =
             "Wait until it has caught up. If it does not, check its network and its disk.";
@@ -104,7 +108,7 @@ public final class NodeProblems {
                     Severity.error,
                     "Node " + node.self() + " hears no president. If no node does, locks, elections and publishing do"
                             + " not work.",
-                    Optional.of(remedyForNoPresident(connected) + " Do not remove members to get a majority."),
+                    Optional.of(remedyForNoPresident(connected) + IF_DISKS_ARE_LOST),
                     Optional.empty()));
         } else if (!node.ready()) {
             boolean needsHelp = node.storage().diskFull() || node.storage().stateDiffers();
@@ -211,7 +215,9 @@ public final class NodeProblems {
         boolean presides = node.role() == NodeStatus.Role.PRESIDING;
         for (var peer : node.peers()) {
             boolean isUnconnected = node.lacksConnection(peer.id(), connected);
-            boolean isUnheard = presides && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
+            boolean isMyPresident = node.membership().voting() && node.president().equals(Optional.of(peer.id()));
+            boolean isUnheard = (presides || isMyPresident)
+                    && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
             if (isUnconnected && !presides) {
                 add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START_OR_ASK_IT);
             } else if (isUnconnected || isUnheard) {
