@@ -102,9 +102,9 @@ final class Detours implements Transport {
         search = search.filter(it -> it.president().equals(ballot.node()));
     }
 
-    /** The voter that passes on this voter's requests; empty unless the president is heard but does not hear. */
-    Optional<NodeId> relay() {
-        return search.flatMap(RouteSearch::relay);
+    /** The voter that passes on this voter's requests; empty unless this president is heard but does not hear. */
+    Optional<NodeId> relayTo(Ballot presidency) {
+        return hasSearch(presidency.node()) ? search.flatMap(RouteSearch::relay) : Optional.empty();
     }
 
     private boolean hasSearch(NodeId to) {

@@ -133,7 +133,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private void heartbeatDue() {
-        consensus.heartbeatDue(detours.relay(), beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
+        var relay = consensus.presidency().flatMap(detours::relayTo);
+        consensus.heartbeatDue(relay, beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
         reads.heartbeatDue(now);
         detours.heartbeatDue(consensus.isVoter(), this::isMember, now);
         proposals.ifPresent(CommandBatches::heartbeatDue);

@@ -139,6 +139,29 @@ class UnheardVoterTest {
         assertThat(table.node(voter.number()).status().role()).isEqualTo(NodeStatus.Role.PRESIDING);
     }
 
+    /** The former president is still heard, because it reports its slow disk to all voters. */
+    @Test
+    void aNewPresidentIsAskedForMissedDecreesInsteadOfTheDeadRelayToTheOldOne() {
+        others.subList(1, 3).forEach(other -> table.cutOneWay(voter, other));
+        publish();
+        table.kill(others.get(0));
+        others.forEach(other -> table.mend(voter, other));
+        table.cutOneWay(president, voter);
+        table.wait(table.node(president.number()).submit(event(), WITHIN));
+        table.mend(voter, president);
+        table.cutOneWay(voter, president);
+
+        table.slowDown(president, Duration.ofMillis(250));
+        for (int count = 0; count < 20; count++) {
+            table.wait(table.node(others.get(1).number()).submit(event(), WITHIN));
+            table.advance(Duration.ofMillis(200));
+        }
+
+        var successor = table.president().status();
+        assertThat(successor.self()).isIn(others);
+        assertThat(table.node(voter.number()).status().appliedThrough()).isEqualTo(successor.appliedThrough());
+    }
+
     @Test
     void aSearchEndsWithItsPresidency() {
         table.mend(voter, president);
