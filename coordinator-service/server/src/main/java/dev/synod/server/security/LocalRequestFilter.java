@@ -47,7 +47,7 @@ public final class LocalRequestFilter extends HttpFilter implements DirectFilter
     public LocalRequestFilter(JsonMapper mapper, String others) {
         this.mapper = mapper;
         this.others = Arrays.stream(others.split(",", -1))
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .map(name -> withoutFinalDot(name.strip().toLowerCase(Locale.ROOT)))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -106,6 +106,10 @@ public final class LocalRequestFilter extends HttpFilter implements DirectFilter
 
     private boolean matches(String host) {
         String name = host.toLowerCase(Locale.ROOT);
-        return LOCAL.matcher(name).matches() || others.contains(name.replaceFirst("\\.$", ""));
+        return LOCAL.matcher(name).matches() || others.contains(withoutFinalDot(name));
+    }
+
+    private static String withoutFinalDot(String name) {
+        return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
     }
 }

@@ -13,7 +13,8 @@ import org.springframework.test.context.TestPropertySource;
 
 /** A web page whose name resolves to this machine gets nothing from an instance on loopback. */
 @RestDoorTest
-@TestPropertySource(properties = {"server.address=127.0.0.1", "synod.security.hosts=synod.example.org, other.example"})
+@TestPropertySource(
+        properties = {"server.address=127.0.0.1", "synod.security.hosts=synod.example.org, other.example, mine."})
 class ForeignHostsTest {
 
     @Autowired
@@ -33,6 +34,7 @@ class ForeignHostsTest {
                 "synod-1:7171",
                 "stack_synod:7171",
                 "synod.example.org",
+                "mine.",
                 "Other.Example:7171"
             })
     void areNotTheLocalNamesNorThoseThatAreSet(String host) throws IOException {

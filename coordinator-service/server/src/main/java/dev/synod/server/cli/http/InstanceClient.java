@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -160,8 +159,7 @@ public final class InstanceClient {
     }
 
     private static Stream<String> segments(String target) {
-        return Pattern.compile("/")
-                .splitAsStream(target.replaceFirst("\\?.*", ""))
+        return Stream.of(target.replaceFirst("\\?.*", "").split("/", -1))
                 .skip(1)
                 .map(segment -> URLDecoder.decode(segment, StandardCharsets.UTF_8));
     }
