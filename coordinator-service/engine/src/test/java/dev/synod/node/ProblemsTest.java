@@ -186,6 +186,7 @@ class ProblemsTest {
         assertThat(people.problems(voter, ReadAccess.ALL)).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo("node-silent");
             assertThat(problem.about()).contains(new Subject(Subject.Kind.node, president.toString()));
+            assertThat(problem.text()).endsWith("only through another voter.");
         });
     }
 

@@ -56,7 +56,10 @@ public final class NodeProblems {
             + " and check the network between the nodes.";
 
     private static final String IF_DISKS_ARE_LOST = " Do not remove members to get a majority. If half of the voters or"
-            + " more have lost their data, run synod snapshot at another one, and synod restore for a new cluster.";
+            + " more have lost their data for good, run synod snapshot at the remaining voter with the highest slot."
+            + " Then stop the nodes and the applications, and run synod restore for a new cluster.";
+
+    private static final String CHECK_LINK = "Check the network between these two nodes, in both directions.";
 
     private static final String CATCH_UP =
             "Wait until it has caught up. If it does not, check its network and its disk.";
@@ -216,12 +219,13 @@ public final class NodeProblems {
         for (var peer : node.peers()) {
             boolean isUnconnected = node.lacksConnection(peer.id(), connected);
             boolean isMyPresident = node.membership().voting() && node.president().equals(Optional.of(peer.id()));
-            boolean isUnheard = (presides || isMyPresident)
-                    && peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
+            boolean isUnheard = peer.lastHeard().filter(ago -> ago.compareTo(SILENCE) <= 0).isEmpty();
             if (isUnconnected && !presides) {
                 add(peer, "node-silent", " has no connection to node " + node.self() + UNCONNECTED, START_OR_ASK_IT);
-            } else if (isUnconnected || isUnheard) {
+            } else if (isUnconnected || (presides && isUnheard)) {
                 add(peer, "node-silent", " does not answer node " + node.self() + ".", START);
+            } else if (isMyPresident && isUnheard) {
+                add(peer, "node-silent", " reaches node " + node.self() + " only through another voter.", CHECK_LINK);
             } else if (peer.failsToVote()) {
                 add(peer, "node-does-not-vote", " runs, but does not vote.", ASK_IT);
             } else if (presides && peer.chosenThrough().plus(FAR_BEHIND).isBelow(node.chosenThrough())) {
