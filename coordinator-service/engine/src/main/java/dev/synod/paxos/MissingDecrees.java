@@ -84,9 +84,11 @@ final class MissingDecrees {
                 && ask(peer, next, through);
     }
 
-    /** The same, after the last part of an answer that says there are more. */
+    /** The same, after the last part of an answer that says there are more. Not if another peer was asked since. */
     boolean mustGoOn(NodeId peer, Slot next, Slot through) {
-        return answering(peer).filter(request -> request.from().equals(next)).isEmpty() && ask(peer, next, through);
+        return asked.filter(request -> !request.to().equals(peer)).isEmpty()
+                && answering(peer).filter(request -> request.from().equals(next)).isEmpty()
+                && ask(peer, next, through);
     }
 
     private Optional<Request> answering(NodeId peer) {

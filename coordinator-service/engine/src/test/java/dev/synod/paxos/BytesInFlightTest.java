@@ -116,6 +116,22 @@ class BytesInFlightTest {
         assertThat(requests(node.received(TWO, last))).isEqualTo(1);
     }
 
+    /** Both presidents have the decrees. If the node went on with both, it would get all the rest twice. */
+    @Test
+    void aNodeThatCatchesUpGoesOnOnlyWithThePeerThatItAskedLast() {
+        var through = new Slot(8);
+        var first = new Chosen(new Slot(1), List.of(decree(MEGABYTE)), through);
+        assertThat(requests(node.received(TWO, new Heartbeat(PREDECESSOR, 1, through)))).isEqualTo(1);
+        var successor = new Ballot(2, THREE);
+        assertThat(requests(node.received(THREE, new Heartbeat(successor, 1, through)))).isEqualTo(1);
+
+        assertThat(requests(node.received(TWO, first))).isZero();
+        assertThat(node.chosenThrough()).isEqualTo(new Slot(1));
+        assertThat(requests(node.received(THREE, new Heartbeat(successor, 2, through)))).isZero();
+
+        assertThat(sent(node.received(THREE, first))).containsExactly(new CatchUp(new Slot(2)));
+    }
+
     /** The news that it was chosen is smaller than the proposal, and may overtake it. */
     @Test
     void aNodeWaitsForAProposalThatItsNewsHasOvertaken() {
