@@ -13,7 +13,8 @@ groups:
           description: >-
             No majority of the voters can vote together. Start the voters that are down. Check whether their disks are
             full or new, and whether a network policy or a certificate blocks the peer port (usually 7172). Do not remove
-            members to get a majority.
+            members to get a majority. If half of the voters or more have lost their data for good, run synod doctor at
+            a remaining voter; it says how to restore.
       - alert: SynodInstanceDown
         expr: up{job=~".*synod.*"} == 0
         for: 1m
