@@ -25,7 +25,8 @@ class JpaJournalInContainerTest extends JournalContract {
             System.out.println("skipped: no engine for containers is reached; an embedded PostgreSQL is tried");
             Assumptions.abort("no engine for containers is reached");
         }
-        var started = new PostgreSQLContainer("postgres:17");
+        // Testcontainers' own command sets fsync=off, and a node refuses such a database.
+        var started = new PostgreSQLContainer("postgres:17").withCommand("postgres");
         started.start();
         container = Optional.of(started);
     }
