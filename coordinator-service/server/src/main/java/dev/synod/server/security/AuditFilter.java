@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.springframework.core.env.Environment;
 import org.springframework.web.method.HandlerMethod;
@@ -58,9 +59,11 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (file.isEmpty() || !request.getRequestURI().startsWith(API)) {
+        // Spring matches the decoded path, without a prefix from the settings. So /%761/locks is of the API too.
+        String decoded = Objects.requireNonNullElse(request.getPathInfo(), request.getServletPath());
+        if (file.isEmpty() || !(decoded.startsWith(API) || request.getRequestURI().startsWith(API))) {
             chain.doFilter(request, response);
-        } else if (request.getRequestURI().endsWith(STREAM)) {
+        } else if (decoded.endsWith(STREAM)) {
             var stream = new Stream(request, response);
             chain.doFilter(request, stream);
             stream.write();

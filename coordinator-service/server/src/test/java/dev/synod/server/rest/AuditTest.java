@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -114,13 +116,30 @@ class AuditTest {
         assertThat(Files.readString(FILE)).doesNotContain("secret", "Bearer");
     }
 
-    @Test
-    void tellsOfAStreamWhenItBegins() throws Exception {
-        var request = with(SECRET, http.to("/v1/topics/synod.locks/stream").GET()).build();
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/topics/synod.locks/stream", "/v1/topics/synod.locks/%73tream"})
+    void tellsOfAStreamWhenItBegins(String path) throws Exception {
+        var request = with(SECRET, http.to(path).GET()).build();
         try (var stream = http.client().send(request, BodyHandlers.ofInputStream()).body()) {
-            assertThat(line("/v1/topics/synod.locks/stream").path("operation").asString()).isEqualTo("topics:read");
+            assertThat(line(path).path("operation").asString()).isEqualTo("topics:read");
             assertThat(stream).isNotNull();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/%761/locks/shop.d/holds/h", "/v%31/locks/shop.e/holds/h"})
+    void anotherSpellingOfThePathHidesNothing(String path) {
+        http.send(with(SECRET, json(http.to(path), "PUT", "{\"ttl\":\"1m\"}"))).is(200);
+
+        assertThat(line(path).path("operation").asString()).isEqualTo("locks:acquire");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/./v1/locks/shop.a", "/v1;a/locks/shop.a", "/v1/../locks/shop.a"})
+    void aPathThatIsNotNormalizedIsRefusedAndLogged(String path) {
+        http.send(with(SECRET, http.to(path).GET())).is(400);
+
+        assertThat(line(path).path("allowed").booleanValue()).isFalse();
     }
 
     @Test
