@@ -150,7 +150,7 @@ public final class Recovery {
      */
     private void cut(Segment segment, SegmentReader reader, long offset) throws IOException {
         long end = reader.silentFrom(offset);
-        LOG.info("node={} segment={} offset={} cut={}: removed a batch that was never acknowledged",
+        LOG.info("node={} segment={} offset={} cut={}: removed an incomplete last batch",
                 segment.header().node(), segment.path(), offset, end - offset);
         ByteBuffer zeros = ByteBuffer.allocate(PART);
         segment.file().writeAll(zeros.limit(1), offset + BatchFrame.SIZE - 1);

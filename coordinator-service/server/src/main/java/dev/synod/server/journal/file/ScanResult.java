@@ -23,11 +23,11 @@ import dev.synod.server.journal.file.BatchFrame.SilentSectors;
  *   <li>Files keep their length: a segment that is shorter than it was created is damaged.
  * </ol>
  *
- * <p>Recovery detects every change before the last batch. In the last batch it detects every change that leaves the
+ * <p>Recovery detects every change that has a valid frame after it. Elsewhere it detects every change that leaves the
  * last bytes not zero and no sector all zeros, so every flipped bit. It also detects missing, shortened and foreign
- * segments. It cannot detect a lost write of the very last batch: if the disk confirmed a sector that later reads as
- * zeros, the batch looks incomplete and is cut off, until another batch follows it. Nor can it detect that the whole
- * disk was reset to an earlier copy: never start a node from an old copy of its disk.
+ * segments. It cannot detect that the disk has lost its last writes: if sectors that it confirmed read as zeros up to
+ * the end, their batches look incomplete or unwritten, however many they are. Nor can it detect that the whole disk was
+ * reset to an earlier copy: never start a node from an old copy of its disk.
  */
 sealed interface ScanResult {
 
@@ -43,7 +43,7 @@ sealed interface ScanResult {
     /** Only zeros, here and after it. */
     record Untouched() implements End {}
 
-    /** The rest of a batch that was never acknowledged. */
+    /** The rest of a batch that a crash may have interrupted. */
     record Torn() implements End {}
 
     /** Something that no crash can cause. */
