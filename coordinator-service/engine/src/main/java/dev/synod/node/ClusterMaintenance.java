@@ -375,13 +375,16 @@ final class ClusterMaintenance {
         }
     }
 
-    /** Handles what a message of Paxos says about its sender to a node that learns. */
-    void onConsensus(NodeId from, Message message, long now) {
+    /** Handles what a message of Paxos says about its sender to a node that learns. Returns what Paxos gets of it. */
+    Optional<Message> onConsensus(NodeId from, Message message, long now) {
         if (message instanceof Message.Chosen chosen) {
-            sync.onGap(from, chosen.first(), now);
+            sync.onDecrees(from, chosen.first(), now);
         } else if (message instanceof Message.Remembered) {
             sync.onVoter(from, now);
+        } else if (message instanceof Message.CatchUp && observers.isSendingTo(from)) {
+            return Optional.empty(); // it asks again if those decrees are not enough
         }
+        return room().taken(message);
     }
 
     void onAskPart(NodeId from, PeerMessage.AskPart ask, long now) {

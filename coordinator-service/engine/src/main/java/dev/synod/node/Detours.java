@@ -207,6 +207,11 @@ final class Detours implements Transport {
     }
 
     @Override
+    public long queuedDecreeBytes(NodeId to) {
+        return direct.queuedDecreeBytes(to);
+    }
+
+    @Override
     public void flush() {
         direct.flush();
     }

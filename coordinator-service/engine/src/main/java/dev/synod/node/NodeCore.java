@@ -242,8 +242,8 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 if (consensusMessage.message() instanceof Heartbeat beat && beat.chosenThrough().isAbove(announced)) {
                     announced = beat.chosenThrough();
                 }
-                maintenance.onConsensus(from, consensusMessage.message(), now);
-                maintenance.room().taken(consensusMessage.message()).ifPresent(it -> consensus.received(from, it));
+                maintenance.onConsensus(from, consensusMessage.message(), now)
+                        .ifPresent(taken -> consensus.received(from, taken));
             }
             case Forward forward -> onForward(from, forward);
             case Overloaded refused -> commands.overloaded(refused);

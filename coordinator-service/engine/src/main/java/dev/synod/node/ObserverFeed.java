@@ -141,7 +141,7 @@ final class ObserverFeed {
         reader.levels = follow.levels();
         reader.learned = new Slot(Math.max(0, follow.from().number() - 1));
         // If it has learned something since it last asked, the rest is still on its way. Do not send that again.
-        boolean isLost = reader.needsSnapshot || follow.from().equals(reader.asked);
+        boolean isLost = reader.needsSnapshot || (follow.from().equals(reader.asked) && !isSendingTo(from));
         if (isLost || follow.from().isAbove(reader.next)) {
             reader.next = follow.from();
             reader.needsSnapshot = false;
@@ -149,6 +149,11 @@ final class ObserverFeed {
         reader.asked = follow.from();
         sendNewDecrees(from, reader);
         ports.transport().send(from, news());
+    }
+
+    /** Whether decrees wait for the link to a node. So it is too early to say that it has lost some. */
+    boolean isSendingTo(NodeId node) {
+        return ports.transport().queuedDecreeBytes(node) > 0;
     }
 
     /** Notes a visit of a node that could learn elsewhere. Returns how often it has come back from there. */
@@ -194,8 +199,8 @@ final class ObserverFeed {
     }
 
     /**
-     * Sends the newly chosen decrees, and then the news. If a reader hears of a slot that it did not get, it knows that
-     * decrees were lost.
+     * Sends the newly chosen decrees, and then the news. If a reader hears of a slot that it did not get, decrees were
+     * lost, or they wait until its link has room.
      */
     void endTurn() {
         readers.forEach(this::sendNewDecrees);
@@ -209,7 +214,9 @@ final class ObserverFeed {
     }
 
     private void sendNewDecrees(NodeId node, Reader reader) {
-        if (!reader.needsSnapshot && !reader.next.isAbove(consensus.chosenThrough())) {
+        if (!reader.needsSnapshot
+                && !reader.next.isAbove(consensus.chosenThrough())
+                && ports.transport().queuedDecreeBytes(node) < settings.limits().messages().window()) {
             reader.needsSnapshot = !reader.next.isAbove(consensus.truncated()); // it asks again after that
             reader.next = consensus.sendChosen(node, reader.next);
         }

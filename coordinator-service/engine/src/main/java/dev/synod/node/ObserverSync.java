@@ -266,11 +266,18 @@ final class ObserverSync {
         }
     }
 
-    /** Asks again if decrees from the source do not follow the known ones, because some were lost. */
-    void onGap(NodeId from, Slot first, long now) {
-        if (source.equals(Optional.of(from))
-                && first.isAbove(consensus.chosenThrough().next())
-                && now - askedAt >= heartbeat) {
+    /**
+     * Stays with a source that sends the next decrees: on a slow link its news wait behind them. Asks again if they do
+     * not follow the known ones, because some were lost.
+     */
+    void onDecrees(NodeId from, Slot first, long now) {
+        if (!source.equals(Optional.of(from))) {
+            return;
+        }
+        var next = consensus.chosenThrough().next();
+        if (first.equals(next)) {
+            toldAt = now;
+        } else if (first.isAbove(next) && now - askedAt >= heartbeat) {
             ask(now);
         }
     }

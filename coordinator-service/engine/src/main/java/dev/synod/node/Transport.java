@@ -17,6 +17,14 @@ public interface Transport {
      */
     void send(NodeId to, PeerMessage message);
 
+    /**
+     * How many bytes of chosen decrees still wait in this node for the link to a peer. The peer may ask for them again,
+     * because it cannot tell a slow link from a loss. Copies would then push the first ones out of the queue.
+     */
+    default long queuedDecreeBytes(NodeId to) {
+        return 0; // only implementations with a queue have any
+    }
+
     /** Says that the caller now waits for its disk, so the messages so far should not wait for further ones. */
     default void flush() {
         // Only implementations that gather messages need it.

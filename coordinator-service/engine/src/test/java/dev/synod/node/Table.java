@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -40,6 +41,12 @@ final class Table {
     /** The server's transport never sends a larger message. */
     private static final long LARGEST_MESSAGE = 16L << 20;
 
+    /** In the server's transport, a message of at most this size waits only for the one that is being sent. */
+    private static final long SMALL = 64 << 10;
+
+    /** So many bytes have left the sender's queue before they are on a narrow link. */
+    private static final long SOCKET = 512 << 10;
+
     private final TreeMap<NodeId, Node> present = new TreeMap<>();
     private final TreeMap<NodeId, ReplayableJournal> journals = new TreeMap<>();
     private final TreeSet<NodeId> voters = new TreeSet<>();
@@ -51,7 +58,8 @@ final class Table {
     private final Map<NodeId, Duration> syncTakes = new HashMap<>();
     private final Map<NodeId, Long> busyUntil = new HashMap<>();
     private final Map<NodeId, Long> rates = new HashMap<>();
-    private final Map<NodeId, Long> linkFree = new HashMap<>();
+    private final Map<NodeId, TreeSet<Long>> narrowArrivals = new HashMap<>();
+    private final List<Queued> queuedDecrees = new ArrayList<>();
     private Predicate<PeerMessage> lost = message -> false;
     private Predicate<PeerMessage> twice = message -> false;
     private final PriorityQueue<Letter> letters = new PriorityQueue<>();
@@ -71,6 +79,8 @@ final class Table {
             return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
         }
     }
+
+    private record Queued(NodeId from, NodeId to, long bytes, long until) {}
 
     Table(int nodes) {
         this(nodes, nodes);
@@ -220,7 +230,7 @@ final class Table {
         twice = which;
     }
 
-    /** What this node gets comes through a link that carries so many bytes a second, one message after the other. */
+    /** What this node gets comes through a link that carries so many bytes a second. Small messages overtake. */
     void narrow(NodeId node, long bytesPerSecond) {
         rates.put(node, bytesPerSecond);
     }
@@ -236,14 +246,23 @@ final class Table {
             return now(from) + latency.toNanos();
         }
         long bytes = size(message) + (message instanceof PeerMessage.Part part ? part.bytes().length : 0);
-        long begins = Math.max(now(from), linkFree.getOrDefault(to, 0L));
-        linkFree.put(to, begins + bytes * Duration.ofSeconds(1).toNanos() / rate);
-        return linkFree.get(to);
+        var arrivals = narrowArrivals.computeIfAbsent(to, node -> new TreeSet<>(Set.of(0L)));
+        boolean isOfLedger = message instanceof PeerMessage.PresidentNews
+                || message instanceof PeerMessage.Consensus(Message.Chosen chosen);
+        if (bytes <= SMALL && !isOfLedger && arrivals.last() > now(from)) {
+            return Objects.requireNonNull(arrivals.higher(now(from)));
+        }
+        long begins = Math.max(now(from), arrivals.last());
+        if (message instanceof PeerMessage.Consensus(Message.Chosen chosen)) {
+            queuedDecrees.add(new Queued(from, to, bytes, begins - SOCKET * Duration.ofSeconds(1).toNanos() / rate));
+        }
+        arrivals.add(begins + bytes * Duration.ofSeconds(1).toNanos() / rate);
+        return arrivals.last();
     }
 
     /** The server's transport drops messages if so many bytes wait for a peer. */
     private boolean isCongested(NodeId to) {
-        long waits = Math.max(0, linkFree.getOrDefault(to, nanos) - nanos);
+        long waits = narrowArrivals.containsKey(to) ? narrowArrivals.get(to).last() - nanos : 0;
         return waits / 1e9 * rates.getOrDefault(to, 0L) > 2 * LARGEST_MESSAGE;
     }
 
@@ -410,6 +429,15 @@ final class Table {
                     letters.add(new Letter(now(self), sent++, () -> arrive(self, to, message)));
                 }
             }
+        }
+
+        @Override
+        public long queuedDecreeBytes(NodeId to) {
+            queuedDecrees.removeIf(it -> it.until() <= nanos);
+            return queuedDecrees.stream()
+                    .filter(it -> it.from().equals(self) && it.to().equals(to))
+                    .mapToLong(Queued::bytes)
+                    .sum();
         }
 
         /** A peer whose messages a test makes up calls everybody. */

@@ -105,6 +105,11 @@ final class IncomingStream extends FrameStream {
         return sender.map(MessageSender::waitingBytes).orElse(0L) + channel().bytesBeforeWritable();
     }
 
+    /** Any thread may call this. */
+    long queuedDecreeBytes() {
+        return sender.map(MessageSender::queuedDecreeBytes).orElse(0L);
+    }
+
     /** Drops the messages that wait; false if there are none. Any thread may call this. */
     boolean dropWaiting() {
         return sender.map(MessageSender::dropWaiting).orElse(false);

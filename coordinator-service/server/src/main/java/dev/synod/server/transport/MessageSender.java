@@ -70,6 +70,11 @@ final class MessageSender {
         return outbox.weight();
     }
 
+    /** Any thread may call this. */
+    long queuedDecreeBytes() {
+        return outbox.decreeWeight();
+    }
+
     /** Drops the waiting messages; false if there are none. Any thread may call this. */
     boolean dropWaiting() {
         return outbox.clear();

@@ -40,6 +40,7 @@ final class Outbox {
     private final ArrayDeque<PeerMessage> large = new ArrayDeque<>(); // and all of the ledger, in its order
     private boolean isTurnOfLarge;
     private long weight;
+    private long decreeWeight;
     private volatile boolean open;
     private boolean expected;
 
@@ -66,7 +67,7 @@ final class Outbox {
         }
         long size = MessageSize.of(message);
         (size > LARGE || isOfLedger(message) ? large : waiting).addLast(message);
-        weight += size;
+        count(message, size);
         while (waiting.size() + large.size() > bounds.messages() || weight > bounds.bytes()) {
             boolean isOfLarge = weight > bounds.bytes() ? !large.isEmpty() : large.size() > waiting.size();
             removeOldest(isOfLarge ? large : waiting);
@@ -117,6 +118,7 @@ final class Outbox {
         waiting.clear();
         large.clear();
         weight = 0;
+        decreeWeight = 0;
         return messages > 0;
     }
 
@@ -125,9 +127,19 @@ final class Outbox {
         return weight;
     }
 
+    /** The part of {@link #weight} that chosen decrees have. */
+    synchronized long decreeWeight() {
+        return decreeWeight;
+    }
+
+    private void count(PeerMessage message, long bytes) {
+        weight += bytes;
+        decreeWeight += message instanceof Consensus(Message.Chosen chosen) ? bytes : 0;
+    }
+
     private PeerMessage removeOldest(ArrayDeque<PeerMessage> row) {
         PeerMessage oldest = row.removeFirst();
-        weight -= MessageSize.of(oldest);
+        count(oldest, -MessageSize.of(oldest));
         return oldest;
     }
 }

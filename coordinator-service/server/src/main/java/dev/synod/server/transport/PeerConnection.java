@@ -94,6 +94,10 @@ final class PeerConnection implements OutgoingStream.Events {
         sender.send(message);
     }
 
+    long queuedDecreeBytes() {
+        return sender.queuedDecreeBytes();
+    }
+
     void connect() {
         if (!closed && stream.isEmpty()) { // a successor may have been welcomed meanwhile
             OutgoingStream next = new OutgoingStream(transport, address, this);

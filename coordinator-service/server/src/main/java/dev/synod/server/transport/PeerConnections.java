@@ -65,6 +65,12 @@ final class PeerConnections {
         return true;
     }
 
+    /** Any thread may call this. */
+    long queuedDecreeBytes(NodeId to) {
+        PeerConnection connection = connections.get(to);
+        return connection == null ? 0 : connection.queuedDecreeBytes();
+    }
+
     /** See {@link TcpTransport#refusals}. */
     SortedMap<NodeId, String> refusals() {
         var refusals = new TreeMap<NodeId, String>();

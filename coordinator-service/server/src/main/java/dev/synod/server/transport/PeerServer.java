@@ -220,6 +220,12 @@ final class PeerServer {
         return true;
     }
 
+    /** Any thread may call this. */
+    long queuedDecreeBytes(NodeId to) {
+        IncomingStream stream = streams.get(to);
+        return stream == null ? 0 : stream.queuedDecreeBytes();
+    }
+
     /** If the newest stream of a node ends, the one before it serves again. */
     void ended(NodeId from, IncomingStream stream) {
         open--;

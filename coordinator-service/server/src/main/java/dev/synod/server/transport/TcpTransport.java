@@ -135,6 +135,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     @Override
+    public long queuedDecreeBytes(NodeId to) {
+        return connections.queuedDecreeBytes(to) + peerServer.queuedDecreeBytes(to);
+    }
+
+    @Override
     public void flush() {
         if (loop.inEventLoop()) { // else that thread is sending already
             transport.flush();

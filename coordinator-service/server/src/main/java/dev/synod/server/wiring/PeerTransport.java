@@ -51,6 +51,11 @@ final class PeerTransport implements Transport, AutoCloseable {
     }
 
     @Override
+    public long queuedDecreeBytes(NodeId to) {
+        return tcp.map(transport -> transport.queuedDecreeBytes(to)).orElse(0L);
+    }
+
+    @Override
     public void flush() {
         tcp.ifPresent(TcpTransport::flush);
     }

@@ -46,6 +46,23 @@ final class OutboxTest {
     }
 
     @Test
+    void itCountsChosenDecreesUntilTheyAreTakenOrDropped() {
+        Outbox outbox = open(new Outbox.Bounds(100, 10_000));
+        offer(outbox, 1, 3);
+        assertThat(outbox.decreeWeight()).isZero();
+
+        LongStream.rangeClosed(1, 3).forEach(slot -> outbox.offer(large(4_000, slot)));
+        assertThat(outbox.decreeWeight()).isBetween(8_000L, 9_000L);
+
+        outbox.take(new Outbox.Bounds(1, Long.MAX_VALUE));
+        outbox.take(new Outbox.Bounds(1, Long.MAX_VALUE));
+        assertThat(outbox.decreeWeight()).isBetween(4_000L, 4_500L);
+
+        outbox.close();
+        assertThat(outbox.decreeWeight()).isZero();
+    }
+
+    @Test
     void whatIsTooLargeByItselfIsDroppedAndStopsNothing() {
         Outbox outbox = open(new Outbox.Bounds(100, 10_000));
         outbox.offer(large(20_000, 1));

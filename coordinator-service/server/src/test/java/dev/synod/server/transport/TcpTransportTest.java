@@ -208,12 +208,15 @@ final class TcpTransportTest {
         }
         one.send(TWO, last);
         Duration sending = Duration.ofNanos(System.nanoTime() - start);
+        long queued = one.queuedDecreeBytes(TWO);
         reads.countDown();
         network.await("the newest message", () -> slow.has(last));
 
         assertThat(sending).isLessThan(Duration.ofSeconds(2));
         assertThat(one.dropped()).isGreaterThan(20_000 - 4_096 - 4_000);
         network.await("all others", () -> slow.letters().size() + one.dropped() == 20_001); // small ones overtake them
+        assertThat(queued).isPositive();
+        assertThat(one.queuedDecreeBytes(TWO)).isZero();
     }
 
     @Test
