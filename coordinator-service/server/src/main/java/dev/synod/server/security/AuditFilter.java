@@ -65,8 +65,11 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
             chain.doFilter(request, response);
         } else if (decoded.endsWith(STREAM)) {
             var stream = new Stream(request, response);
-            chain.doFilter(request, stream);
-            stream.write();
+            try {
+                chain.doFilter(request, stream);
+            } finally {
+                stream.write();
+            }
         } else {
             try {
                 chain.doFilter(request, response);
