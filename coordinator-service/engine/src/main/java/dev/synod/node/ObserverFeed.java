@@ -47,6 +47,10 @@ final class ObserverFeed {
         private Slot asked = Slot.ZERO;
         private Slot learned = Slot.ZERO;
         private boolean needsSnapshot;
+
+        /** It has asked twice for one slot while decrees were queued. Further ones may be useless, so they wait. */
+        private boolean isInDoubt;
+
         private Optional<DiskId> disk = Optional.empty();
         private long capacity;
         private long heardAt;
@@ -141,7 +145,9 @@ final class ObserverFeed {
         reader.levels = follow.levels();
         reader.learned = new Slot(Math.max(0, follow.from().number() - 1));
         // If it has learned something since it last asked, the rest is still on its way. Do not send that again.
-        boolean isLost = reader.needsSnapshot || (follow.from().equals(reader.asked) && !isSendingTo(from));
+        boolean isRepeated = follow.from().equals(reader.asked);
+        reader.isInDoubt = isRepeated && isSendingTo(from);
+        boolean isLost = reader.needsSnapshot || (isRepeated && !reader.isInDoubt);
         if (isLost || follow.from().isAbove(reader.next)) {
             reader.next = follow.from();
             reader.needsSnapshot = false;
@@ -215,6 +221,7 @@ final class ObserverFeed {
 
     private void sendNewDecrees(NodeId node, Reader reader) {
         if (!reader.needsSnapshot
+                && !reader.isInDoubt
                 && !reader.next.isAbove(consensus.chosenThrough())
                 && ports.transport().queuedDecreeBytes(node) < settings.limits().messages().window()) {
             reader.needsSnapshot = !reader.next.isAbove(consensus.truncated()); // it asks again after that

@@ -231,7 +231,7 @@ final class ObserverSync {
         silent.clear();
         redirects = 0;
         if (news.announced().isAbove(consensus.chosenThrough()) && now - askedAt >= heartbeat) {
-            ask(now); // decrees were lost, or the source got them in a snapshot
+            ask(now); // decrees were lost, or the source holds them back, or it got them in a snapshot
         }
         var president = news.presidency().map(Ballot::node).filter(node -> !node.equals(settings.self()));
         if (isMember() && !consensus.isVoter() && president.isPresent() && !president.get().equals(from)) {
@@ -267,17 +267,15 @@ final class ObserverSync {
     }
 
     /**
-     * Stays with a source that sends the next decrees: on a slow link its news wait behind them. Asks again if they do
-     * not follow the known ones, because some were lost.
+     * Stays with a source that sends decrees: on a slow link its news wait behind them. Asks again if they do not
+     * follow the known ones, because some were lost.
      */
     void onDecrees(NodeId from, Slot first, long now) {
         if (!source.equals(Optional.of(from))) {
             return;
         }
-        var next = consensus.chosenThrough().next();
-        if (first.equals(next)) {
-            toldAt = now;
-        } else if (first.isAbove(next) && now - askedAt >= heartbeat) {
+        toldAt = now;
+        if (first.isAbove(consensus.chosenThrough().next()) && now - askedAt >= heartbeat) {
             ask(now);
         }
     }

@@ -7,6 +7,7 @@ import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,9 @@ class SlowCatchUpTest {
 
     private final Table table = new Table(3);
     private final SessionId session = table.openSession();
+
+    /** Which message with decrees is lost, counted from 1; 0 for none. */
+    private int lostMessage;
 
     /** A decree of ten events takes longer than the patience time, so the voter also asks as an observer does. */
     @ParameterizedTest
@@ -41,6 +45,16 @@ class SlowCatchUpTest {
         assertThat(megabytesToCatchUp(OBSERVER, eventsInADecree)).isBetween(24L, 26L);
     }
 
+    /** All that follows a lost decree is useless. The source must not first send the whole rest of its ledger. */
+    @Test
+    void anObserverSoonGetsALostDecreeAgain() {
+        table.start(OBSERVER);
+        table.advance(Duration.ofSeconds(3));
+        lostMessage = 20;
+
+        assertThat(megabytesToCatchUp(OBSERVER, 2)).isBetween(25L, 34L);
+    }
+
     private long megabytesToCatchUp(NodeId learner, int eventsInADecree) {
         table.kill(learner);
         for (int events = 0; events < MISSED_EVENTS; events += eventsInADecree) {
@@ -50,11 +64,13 @@ class SlowCatchUpTest {
         var wanted = table.president().status().appliedThrough();
         var sent = new AtomicLong();
         table.lose(message -> {
-            sent.addAndGet(message instanceof PeerMessage.Consensus(Message.Chosen it) ? MessageSize.of(message) : 0);
-            return false;
+            boolean hasDecrees = message instanceof PeerMessage.Consensus(Message.Chosen it);
+            sent.addAndGet(hasDecrees ? MessageSize.of(message) : 0);
+            return hasDecrees && --lostMessage == 0;
         });
         table.delay(Duration.ofMillis(2));
         table.narrow(learner, BYTES_PER_SECOND);
+        table.letSmallMessagesOvertake();
         table.start(learner);
 
         for (int seconds = 0; table.node(learner.number()).status().appliedThrough().isBelow(wanted); seconds++) {

@@ -65,6 +65,7 @@ final class Table {
     private final PriorityQueue<Letter> letters = new PriorityQueue<>();
     private Optional<Decree.Payload> lastCommand = Optional.empty();
     private Duration latency = Duration.ZERO;
+    private boolean smallOvertake;
     private long sent;
     private long nanos = Duration.ofDays(1).toNanos();
     private long drawn = 1;
@@ -230,9 +231,14 @@ final class Table {
         twice = which;
     }
 
-    /** What this node gets comes through a link that carries so many bytes a second. Small messages overtake. */
+    /** What this node gets comes through a link that carries so many bytes a second, one message after the other. */
     void narrow(NodeId node, long bytesPerSecond) {
         rates.put(node, bytesPerSecond);
+    }
+
+    /** From now on, small messages overtake large ones on narrow links, as they do in the server's transport. */
+    void letSmallMessagesOvertake() {
+        smallOvertake = true;
     }
 
     /** Messages take so long from now on, except on narrow links. */
@@ -249,7 +255,7 @@ final class Table {
         var arrivals = narrowArrivals.computeIfAbsent(to, node -> new TreeSet<>(Set.of(0L)));
         boolean isOfLedger = message instanceof PeerMessage.PresidentNews
                 || message instanceof PeerMessage.Consensus(Message.Chosen chosen);
-        if (bytes <= SMALL && !isOfLedger && arrivals.last() > now(from)) {
+        if (smallOvertake && bytes <= SMALL && !isOfLedger && arrivals.last() > now(from)) {
             return Objects.requireNonNull(arrivals.higher(now(from)));
         }
         long begins = Math.max(now(from), arrivals.last());
