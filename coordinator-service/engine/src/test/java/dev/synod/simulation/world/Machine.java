@@ -366,6 +366,9 @@ public final class Machine implements Transport.Inbox {
 
     /** Nothing is aimed at it any more, its disk is quick and well, and it turns. */
     void repair() {
+        if (disk == Health.FAILED && life.isPresent()) {
+            die("a sync has failed in its thread"); // its next turn would end it, and nobody would start it again
+        }
         aim = Optional.empty();
         life.ifPresent(current -> current.hazard.point = Optional.empty());
         disk = disk == Health.REPLACED ? disk : Health.WELL;
