@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OpenTelemetryTracing implements Tracing {
 
-    private static final String API = "/v1/";
     private static final int SERVER_ERROR = 500;
 
     private static final TextMapGetter<HttpServletRequest> HEADERS = new TextMapGetter<>() {
@@ -80,15 +79,11 @@ public final class OpenTelemetryTracing implements Tracing {
 
     @Override
     public RequestSpan begin(HttpServletRequest request) {
-        var path = request.getRequestURI();
-        if (path == null || !path.startsWith(API)) {
-            return RequestSpan.NONE; // probes and scrapes
-        }
         var caller = W3CTraceContextPropagator.getInstance().extract(Context.root(), request, HEADERS);
         var span = tracer.spanBuilder("request")
                 .setParent(caller)
                 .setSpanKind(SpanKind.SERVER)
-                .setAttribute("url.path", path)
+                .setAttribute("url.path", request.getRequestURI())
                 .startSpan();
         return span.isRecording() ? new RecordedSpan(span) : RequestSpan.NONE;
     }

@@ -13,7 +13,7 @@ public interface Tracing extends CommandTracer, AutoCloseable {
 
     Tracing OFF = new Tracing() {};
 
-    /** Begins the span of a request. */
+    /** Begins the span of a request of the API. */
     default RequestSpan begin(HttpServletRequest request) {
         return RequestSpan.NONE;
     }

@@ -1,6 +1,7 @@
 package dev.synod.server.security;
 
 import dev.synod.server.rest.connection.DirectFilter;
+import dev.synod.server.rest.http.ApiPaths;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.springframework.core.env.Environment;
 import org.springframework.web.method.HandlerMethod;
@@ -28,7 +28,6 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
     /** The request attribute with the names that are in the body or in the state, and not in the path. */
     static final String NAMES = AuditFilter.class.getName();
 
-    private static final String API = "/v1/";
     private static final String STREAM = "/stream";
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final int LONGEST_PATH = 500;
@@ -59,23 +58,15 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        // Spring matches the decoded path, without a prefix from the settings. So /%761/locks is of the API too.
-        String decoded = Objects.requireNonNullElse(request.getPathInfo(), request.getServletPath());
-        if (file.isEmpty() || !(decoded.startsWith(API) || request.getRequestURI().startsWith(API))) {
+        if (file.isEmpty() || !ApiPaths.isOfApi(request)) {
             chain.doFilter(request, response);
-        } else if (decoded.endsWith(STREAM)) {
-            var stream = new Stream(request, response);
-            try {
-                chain.doFilter(request, stream);
-            } finally {
-                stream.write();
-            }
-        } else {
-            try {
-                chain.doFilter(request, response);
-            } finally {
-                write(request, response);
-            }
+            return;
+        }
+        var audited = new AuditedResponse(request, response);
+        try {
+            chain.doFilter(request, ApiPaths.decoded(request).endsWith(STREAM) ? audited : response);
+        } finally {
+            audited.write();
         }
     }
 
@@ -95,13 +86,13 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         write(request, response);
     }
 
-    /** The answer of a request that may last for hours: its line is written when it begins. */
-    private final class Stream extends HttpServletResponseWrapper {
+    /** Writes the line of a request once. A stream may last for hours, so its line is written when it begins. */
+    private final class AuditedResponse extends HttpServletResponseWrapper {
 
         private final HttpServletRequest request;
         private boolean isWritten;
 
-        private Stream(HttpServletRequest request, HttpServletResponse response) {
+        private AuditedResponse(HttpServletRequest request, HttpServletResponse response) {
             super(response);
             this.request = request;
         }

@@ -99,6 +99,16 @@ class TracesTest {
     }
 
     @Test
+    void anotherSpellingOfThePathIsRecordedButAProbeIsNot() {
+        String parent = "00-" + TRACE + "-" + CALLER + "-01";
+        http.send(http.to("/actuator/health/liveness").header("traceparent", parent).GET());
+        http.send(http.to("/%761/locks/ledger").header("traceparent", parent).GET()).is(200);
+        Eventually.await("a span", () -> !spans.getFinishedSpanItems().isEmpty());
+
+        assertThat(spans.getFinishedSpanItems()).extracting(SpanData::getName).containsExactly("GET /v1/locks/{lock}");
+    }
+
+    @Test
     void aRequestThatItsCallerDoesNotRecordLeavesNoSpan() {
         acquire(Http.unique("lock"), "application/json", "00").is(200);
         http.get("/v1/locks/ledger").is(200);

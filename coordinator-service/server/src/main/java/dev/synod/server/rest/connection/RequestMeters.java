@@ -1,6 +1,7 @@
 package dev.synod.server.rest.connection;
 
 import dev.synod.server.ops.Tracing;
+import dev.synod.server.rest.http.ApiPaths;
 import dev.synod.server.rest.http.ClientConnection;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -59,7 +60,7 @@ public final class RequestMeters extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        var span = tracing.begin(request);
+        var span = ApiPaths.isOfApi(request) ? tracing.begin(request) : Tracing.RequestSpan.NONE;
         try (var _ = span.makeCurrent()) {
             getNext().invoke(request, response);
         } finally {
