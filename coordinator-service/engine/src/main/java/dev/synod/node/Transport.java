@@ -20,6 +20,7 @@ public interface Transport {
     /**
      * How many bytes of chosen decrees still wait in this node for the link to a peer. The peer may ask for them again,
      * because it cannot tell a slow link from a loss. Copies would then push the first ones out of the queue.
+     * If the queue also limits the number of its messages, a small one counts as more than its size.
      */
     default long queuedDecreeBytes(NodeId to) {
         return 0; // only implementations with a queue have any

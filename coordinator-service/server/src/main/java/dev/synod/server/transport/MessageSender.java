@@ -72,7 +72,7 @@ final class MessageSender {
 
     /** Any thread may call this. */
     long queuedDecreeBytes() {
-        return outbox.decreeWeight();
+        return outbox.queuedDecreeBytes();
     }
 
     /** Drops the waiting messages; false if there are none. Any thread may call this. */

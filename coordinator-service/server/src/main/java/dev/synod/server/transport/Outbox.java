@@ -40,7 +40,7 @@ final class Outbox {
     private final ArrayDeque<PeerMessage> large = new ArrayDeque<>(); // and all of the ledger, in its order
     private boolean isTurnOfLarge;
     private long weight;
-    private long decreeWeight;
+    private long queuedDecreeBytes;
     private volatile boolean open;
     private boolean expected;
 
@@ -67,7 +67,8 @@ final class Outbox {
         }
         long size = MessageSize.of(message);
         (size > LARGE || isOfLedger(message) ? large : waiting).addLast(message);
-        count(message, size);
+        weight += size;
+        queuedDecreeBytes += decreeBytes(message, size);
         while (waiting.size() + large.size() > bounds.messages() || weight > bounds.bytes()) {
             boolean isOfLarge = weight > bounds.bytes() ? !large.isEmpty() : large.size() > waiting.size();
             removeOldest(isOfLarge ? large : waiting);
@@ -118,7 +119,7 @@ final class Outbox {
         waiting.clear();
         large.clear();
         weight = 0;
-        decreeWeight = 0;
+        queuedDecreeBytes = 0;
         return messages > 0;
     }
 
@@ -127,19 +128,24 @@ final class Outbox {
         return weight;
     }
 
-    /** The part of {@link #weight} that chosen decrees have. */
-    synchronized long decreeWeight() {
-        return decreeWeight;
+    /**
+     * How much room the waiting chosen decrees take, in bytes. A small message counts as one message's share of the
+     * outbox: otherwise small decrees would be dropped while there seems to be room.
+     */
+    synchronized long queuedDecreeBytes() {
+        return queuedDecreeBytes;
     }
 
-    private void count(PeerMessage message, long bytes) {
-        weight += bytes;
-        decreeWeight += message instanceof Consensus(Message.Chosen chosen) ? bytes : 0;
+    private long decreeBytes(PeerMessage message, long size) {
+        long share = bounds.bytes() / bounds.messages();
+        return message instanceof Consensus(Message.Chosen chosen) ? Math.max(size, share) : 0;
     }
 
     private PeerMessage removeOldest(ArrayDeque<PeerMessage> row) {
         PeerMessage oldest = row.removeFirst();
-        count(oldest, -MessageSize.of(oldest));
+        long size = MessageSize.of(oldest);
+        weight -= size;
+        queuedDecreeBytes -= decreeBytes(oldest, size);
         return oldest;
     }
 }

@@ -119,12 +119,14 @@ final class AnswerTest {
             }
             one.send(OBSERVER, number(777));
             Duration sending = Duration.ofNanos(System.nanoTime() - start);
+            assertThat(one.queuedDecreeBytes(OBSERVER)).isPositive();
             observer.read();
             network.await("the newest", () -> observer.answers().contains(number(777)));
 
             assertThat(sending).isLessThan(Duration.ofSeconds(2));
             assertThat(one.dropped()).isGreaterThan(10_000);
             network.await("all others", () -> observer.answers().size() + one.dropped() == 20_001);
+            assertThat(one.queuedDecreeBytes(OBSERVER)).isZero();
         }
     }
 

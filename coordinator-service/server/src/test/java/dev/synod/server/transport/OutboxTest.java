@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
+import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.Slot;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -49,17 +50,32 @@ final class OutboxTest {
     void itCountsChosenDecreesUntilTheyAreTakenOrDropped() {
         Outbox outbox = open(new Outbox.Bounds(100, 10_000));
         offer(outbox, 1, 3);
-        assertThat(outbox.decreeWeight()).isZero();
+        assertThat(outbox.queuedDecreeBytes()).isZero();
 
         LongStream.rangeClosed(1, 3).forEach(slot -> outbox.offer(large(4_000, slot)));
-        assertThat(outbox.decreeWeight()).isBetween(8_000L, 9_000L);
+        assertThat(outbox.queuedDecreeBytes()).isBetween(8_000L, 9_000L);
 
         outbox.take(new Outbox.Bounds(1, Long.MAX_VALUE));
         outbox.take(new Outbox.Bounds(1, Long.MAX_VALUE));
-        assertThat(outbox.decreeWeight()).isBetween(4_000L, 4_500L);
+        assertThat(outbox.queuedDecreeBytes()).isBetween(4_000L, 4_500L);
 
         outbox.close();
-        assertThat(outbox.decreeWeight()).isZero();
+        assertThat(outbox.queuedDecreeBytes()).isZero();
+    }
+
+    /** A node stops to send decrees when a window of them waits. Small ones must not fill the outbox before that. */
+    @Test
+    void smallDecreesFillAWindowBeforeAnyIsDropped() {
+        Outbox outbox = open(Outbox.Bounds.STANDARD);
+        long window = MessageLimits.STANDARD.window();
+
+        for (long slot = 1; slot < 100_000 && outbox.queuedDecreeBytes() < window; slot++) {
+            outbox.offer(large(50, slot));
+        }
+
+        assertThat(dropped.sum()).isZero();
+        assertThat(outbox.take(ALL)).hasSize(512).startsWith(large(50, 1));
+        assertThat(outbox.queuedDecreeBytes()).isZero();
     }
 
     @Test
