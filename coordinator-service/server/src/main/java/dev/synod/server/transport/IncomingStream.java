@@ -163,7 +163,9 @@ final class IncomingStream extends FrameStream {
         stopReading();
         sender.ifPresent(MessageSender::close);
         from.ifPresent(peer -> peerServer.ended(peer, this));
-        if (channel().isActive()) {
+        if (!hasPreface && !farewell.getRefused()) {
+            disconnect(); // the caller may be about to begin TLS, and could not read a farewell
+        } else if (channel().isActive()) {
             transport.after(TransportContext.SIGN_OF_LIFE, this::disconnect);
             write(Wire.Welcome.newBuilder().setFarewell(farewell).build());
         }

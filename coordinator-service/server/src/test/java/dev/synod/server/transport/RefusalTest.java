@@ -230,6 +230,17 @@ final class RefusalTest {
         network.await("the other's message", () -> heard.has(MESSAGE));
     }
 
+    /** The caller may be about to begin TLS. It would take a farewell for the answer of another program. */
+    @Test
+    void aCallerThatHasSentNothingGetsNoFarewell() throws Exception {
+        network.start(network.alone(ONE), heard);
+        try (var slow = new Socket(Loopback.HOST, network.at(ONE).port())) {
+            slow.setSoTimeout(20_000);
+
+            assertThat(slow.getInputStream().readAllBytes()).isEmpty();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"100000, is too large", "100, no sign of life"})
     void aGreetingMayBeNeitherLargeNorLate(int length, String reason) throws Exception {
