@@ -14,6 +14,7 @@ final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
     private static final String CALLERS = ApiSecurityConfiguration.FILE;
+    private static final String PREFIX = "spring.mvc.servlet.path";
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
 
     private ApiAddress() {}
@@ -47,12 +48,17 @@ final class ApiAddress {
 
     /**
      * Refuses an API that other machines can reach without authentication, unless {@code synod.security.open} allows
-     * it.
+     * it. With callers, refuses a prefix that would move the API away from their authentication.
      *
      * @throws InvalidServerSettingException which names the possible remedies
      */
     static void refuseStrangers(SynodServerProperties.Security security, Environment environment) {
         if (security.callers() != null) {
+            var prefix = environment.getProperty(PREFIX, "/");
+            if (!prefix.isEmpty() && !prefix.equals("/")) {
+                throw new InvalidServerSettingException(PREFIX + " is " + prefix + ", but callers are authenticated"
+                        + " only below /v1. Remove it. If you need a prefix, let a proxy add it");
+            }
             return;
         }
         if (Binder.get(environment).bind(JWT, Bindable.mapOf(String.class, Object.class)).isBound()) {
