@@ -27,7 +27,7 @@ public final class ElectionService {
     private static final int LONGEST_VALUE = 1_024;
 
     private static final Listing<ElectionView> ELECTIONS = new Listing<>(
-            state -> state::elections,
+            (state, search) -> state::elections,
             election -> election.name().text(),
             Map.of("changed", Comparator.comparing(ElectionView::position).reversed()));
 

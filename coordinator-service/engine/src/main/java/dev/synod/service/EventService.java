@@ -42,7 +42,7 @@ public final class EventService {
     private static final int STREAMED_AT_ONCE = 100;
 
     private static final Listing<TopicView> TOPICS = new Listing<>(
-            state -> (prefix, after, limit) -> topics(state, prefix, after, limit),
+            (state, search) -> (prefix, after, limit) -> topics(state, prefix, after, limit),
             topic -> topic.name().text(),
             Map.of("events", Comparator.comparingLong(topic -> -topic.last())));
 

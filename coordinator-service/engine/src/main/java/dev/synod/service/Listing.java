@@ -11,16 +11,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * A listing of entries by name, which can also be searched, and sorted in another order.
  *
- * @param in returns what a state has to list
+ * @param in returns what a state has to list. It may leave out entries that do not match a search, except the last one
+ *     of each list
  * @param orders the other orders, by the value of the parameter {@code sort}
  */
 record Listing<T>(
-        Function<CoordinationState, PageRequest.Source<T>> in,
+        BiFunction<CoordinationState, String, PageRequest.Source<T>> in,
         Function<T, String> name,
         Map<String, Comparator<T>> orders) {
 
@@ -42,7 +44,7 @@ record Listing<T>(
         if (page.search().isEmpty() && order.isEmpty()) {
             return node.show(
                     consistency,
-                    state -> page.read(in.apply(state), name),
+                    state -> page.read(in.apply(state, ""), name),
                     (listed, position) -> new Result.Ok<>(body.apply(listed), position),
                     request);
         }
@@ -67,11 +69,12 @@ record Listing<T>(
      */
     private Answer<List<T>> search(Matches matches, Consistency first, NodeClient node, RequestContext request) {
         var consistency = first;
-        String after = matches.page.after();
+        var page = matches.page;
+        String after = page.after();
         while (true) {
             String from = after;
             var part = node.read(
-                    consistency, state -> in.apply(state).list(matches.page.prefix(), from, AT_ONCE), request);
+                    consistency, state -> in.apply(state, page.search()).list(page.prefix(), from, AT_ONCE), request);
             if (!(part instanceof Answer.Done<List<T>> done)
                     || done.value().isEmpty()
                     || !matches.add(done.value())) {

@@ -47,7 +47,7 @@ public final class LockService {
     private static final int MOST_WAITS = 10_000;
 
     private static final Listing<LockView> LOCKS = new Listing<>(
-            state -> state::locks,
+            (state, search) -> (prefix, after, limit) -> state.locks(prefix, after, limit, search),
             lock -> lock.name().text(),
             Map.of("held", Comparator.comparing(LockService::grantedAt),
                     "waiting", Comparator.comparingInt(lock -> -lock.waiting().size())));

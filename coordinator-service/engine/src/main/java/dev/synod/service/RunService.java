@@ -42,7 +42,7 @@ public final class RunService {
     private static final int MOST_IN_FUTURE = 1_000;
 
     private static final Listing<JobView> JOBS = new Listing<>(
-            state -> state::jobs,
+            (state, search) -> state::jobs,
             job -> job.name().text(),
             Map.of("run", Comparator.comparing(RunService::newestClaim).reversed()));
 

@@ -28,7 +28,7 @@ public final class SessionService {
     private static final int LONGEST_METADATA = 256;
 
     private static final Listing<SessionView> SESSIONS = new Listing<>(
-            state -> state::sessions,
+            (state, search) -> state::sessions,
             session -> session.id().toString(),
             Map.of("opened", Comparator.comparing(SessionService::opened).reversed(),
                     "holds", Comparator.comparingInt(session -> -session.holds().size())));

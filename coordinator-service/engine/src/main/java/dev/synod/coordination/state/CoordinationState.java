@@ -307,9 +307,9 @@ public final class CoordinationState {
         return locks.find(new HoldKey(lock, hold)).filter(place -> place.entry().ownsSession()).isPresent();
     }
 
-    /** Lists the locks that are held or waited for, by name; fewer than {@code limit} if they have many holds. */
-    public List<LockView> locks(String prefix, String after, int limit) {
-        return locks.page(new Pages.Range(prefix, after, limit)).stream().map(LockEntry::seen).toList();
+    /** Lists the locks that are held or waited for, by name. It may leave some out: see {@link LockTable#page}. */
+    public List<LockView> locks(String prefix, String after, int limit, String search) {
+        return locks.page(new Pages.Range(prefix, after, limit), search).stream().map(LockEntry::seen).toList();
     }
 
     /** Returns those of these locks that a new hold could not get now. */

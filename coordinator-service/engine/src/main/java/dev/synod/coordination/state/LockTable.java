@@ -408,8 +408,9 @@ final class LockTable {
         };
     }
 
-    List<LockEntry> page(Pages.Range range) {
-        return Pages.page(byName, range, LockEntry::size);
+    /** Returns a page, which is shorter if its locks have many holds, or after {@link Pages#matching} a search. */
+    List<LockEntry> page(Pages.Range range, String search) {
+        return Pages.matching(Pages.page(byName, range, LockEntry::size), search, lock -> lock.name().text());
     }
 
     Iterable<LockEntry> all() {

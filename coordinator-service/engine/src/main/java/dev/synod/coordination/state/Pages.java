@@ -2,8 +2,11 @@ package dev.synod.coordination.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /** Returns listings by name, one page at a time. */
 final class Pages {
@@ -38,6 +41,18 @@ final class Pages {
             }
         }
         return page;
+    }
+
+    /**
+     * Returns the entries whose names contain {@code search}, and the last one, after which the next page begins.
+     *
+     * @param search in small letters; the empty text matches all
+     */
+    static <T> List<T> matching(List<T> page, String search, Function<T, String> name) {
+        return IntStream.range(0, page.size())
+                .filter(i -> i == page.size() - 1 || name.apply(page.get(i)).toLowerCase(Locale.ROOT).contains(search))
+                .mapToObj(page::get)
+                .toList();
     }
 
     /** The requested part of a listing. The empty text comes before every name. */
