@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.slf4j.Logger;
@@ -23,11 +24,12 @@ import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
-import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtException;
+import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
@@ -43,7 +45,16 @@ final class CallerAuthentication implements AuthenticationManager {
     private final Optional<JwtDecoder> decoder;
     private final CallerCertificates certificates;
     private final VerifiedJwts verified = new VerifiedJwts();
-    private final AtomicLong minuteOfWarning = new AtomicLong(Long.MIN_VALUE);
+    private final Map<Failure, Long> minutesOfLines = new ConcurrentHashMap<>();
+    private final long began = System.nanoTime();
+
+    /** Why a JWT does not count. The log gets one line a minute for each, so that forged JWTs hide no others. */
+    private enum Failure {
+        ISSUER,
+        SIGNATURE,
+        CLAIMS,
+        SUBJECT
+    }
 
     /** @param decoder verifies JWTs with the keys of their issuer; empty if none is configured */
     CallerAuthentication(CallersFile file, Optional<JwtDecoder> decoder, CallerCertificates certificates) {
@@ -65,7 +76,10 @@ final class CallerAuthentication implements AuthenticationManager {
         return switch (file.callers().authenticate(proofs.credentials(), Instant.now())) {
             case CallerLookup.Known(var caller) -> authenticated(caller, proofs);
             case CallerLookup.Expired() -> throw new CredentialsExpiredException("expired");
-            case CallerLookup.Unknown() -> throw new BadCredentialsException("unknown");
+            case CallerLookup.Unknown() -> {
+                logUnknownSubject(proofs);
+                throw new BadCredentialsException("unknown");
+            }
         };
     }
 
@@ -78,8 +92,8 @@ final class CallerAuthentication implements AuthenticationManager {
     private Optional<Proofs> bearingAtOnce(String secret) {
         var hash = TokenHash.shown(secret);
         return isJwt(secret)
-                ? verified.find(hash, Instant.now()).map(token -> bearing(hash, Optional.of(token)))
-                : Optional.of(bearing(hash, Optional.empty()));
+                ? verified.find(hash, Instant.now()).map(claims -> bearingJwt(hash, secret, claims))
+                : Optional.of(bearingToken(hash));
     }
 
     /** The same for a certificate that a handshake has accepted. */
@@ -128,19 +142,24 @@ final class CallerAuthentication implements AuthenticationManager {
 
     private Proofs bearing(String secret) {
         var hash = TokenHash.shown(secret);
-        var token = decoder.filter(issuer -> isJwt(secret))
-                .flatMap(issuer -> verified.verify(hash, Instant.now(), () -> verify(issuer, secret).map(Claims::of)));
-        return bearing(hash, token);
+        return decoder.filter(issuer -> isJwt(secret))
+                .flatMap(issuer -> verified.verify(hash, Instant.now(), () -> verify(secret)))
+                .map(claims -> bearingJwt(hash, secret, claims))
+                .orElseGet(() -> bearingToken(hash));
     }
 
     private static boolean isJwt(String secret) {
         return StringUtils.countOccurrencesOf(secret, ".") == 2;
     }
 
-    private static Proofs bearing(TokenHash hash, Optional<Claims> token) {
+    private static Proofs bearingToken(TokenHash hash) {
+        return new Proofs(List.of(new Credential.Bearing(hash)), now -> true);
+    }
+
+    private Proofs bearingJwt(TokenHash hash, String secret, Claims claims) {
         List<Credential> proofs = new ArrayList<>(List.of(new Credential.Bearing(hash)));
-        token.flatMap(Claims::subject).map(Credential.Jwt::new).ifPresent(proofs::add);
-        return new Proofs(proofs, now -> token.map(claims -> claims.isValid(now)).orElse(true));
+        claims.subject().map(Credential.Jwt::new).ifPresent(proofs::add);
+        return new Proofs(proofs, verified.watch(hash, () -> verify(secret)));
     }
 
     private Proofs presenting(List<X509Certificate> chain) {
@@ -150,19 +169,44 @@ final class CallerAuthentication implements AuthenticationManager {
         return new Proofs(certified(chain.getFirst()), now -> certificates.isStillValid(chain, now));
     }
 
-    private Optional<Jwt> verify(JwtDecoder decoder, String token) {
+    private Optional<Claims> verify(String token) {
         try {
-            return Optional.of(decoder.decode(token));
-        } catch (BadJwtException forged) {
+            return Optional.of(Claims.of(decoder.orElseThrow().decode(token)));
+        } catch (JwtValidationException signedButInvalid) {
+            var errors = signedButInvalid.getErrors().stream().map(OAuth2Error::getDescription);
+            logRefusal(Failure.CLAIMS, errors.collect(Collectors.joining("; ")));
+            return Optional.empty();
+        } catch (BadJwtException forged) { // its message may contain the token
+            logRefusal(Failure.SIGNATURE, "its form, type, algorithm, key or signature is wrong. Only RS256 may be"
+                    + " allowed: see spring.security.oauth2.resourceserver.jwt.jws-algorithms");
             return Optional.empty();
         } catch (JwtException | JwtDecoderInitializationException noKeys) {
             // The exception's message may contain the token. The message of its cause only says what cannot be reached.
-            long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
-            if (minuteOfWarning.getAndSet(minute) != minute) {
+            if (isFirstInThisMinute(Failure.ISSUER)) {
                 LOG.warn("cannot fetch the keys that verify JWTs: {}", String.valueOf(noKeys.getCause()));
             }
             throw new IssuerUnavailableException();
         }
+    }
+
+    private void logUnknownSubject(Proofs proofs) {
+        for (var credential : proofs.credentials()) {
+            if (credential instanceof Credential.Jwt(String subject)) {
+                logRefusal(Failure.SUBJECT, "the callers file lacks its subject " + subject);
+            }
+        }
+    }
+
+    /** The caller only hears that its credentials are unknown. */
+    private void logRefusal(Failure kind, String reason) {
+        if (isFirstInThisMinute(kind)) {
+            LOG.info("refused a JWT: {}", reason.replaceAll("\\p{Cc}", "?"));
+        }
+    }
+
+    private boolean isFirstInThisMinute(Failure kind) {
+        Long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime() - began);
+        return !minute.equals(minutesOfLines.put(kind, minute));
     }
 
     /** The names in the certificate: its DNS names and its common name. */

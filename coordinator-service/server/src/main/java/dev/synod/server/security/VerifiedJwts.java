@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.security.oauth2.jwt.Jwt;
 
@@ -88,6 +90,22 @@ final class VerifiedJwts {
         return find(hash, now).or(() -> find(hash, now, KEPT_IN_OUTAGE)
                 .map(known -> known.checkAgain(now, check).join())
                 .orElseGet(() -> checkUnknown(check)));
+    }
+
+    /**
+     * Returns whether a verified JWT still counts at some time, for one request that lasts. That test never blocks: it
+     * begins to {@link #verify} the JWT again, and a later test has the result.
+     */
+    Predicate<Instant> watch(TokenHash hash, Supplier<Optional<Claims>> issuer) {
+        var newest = new AtomicReference<>(CompletableFuture.completedFuture(true));
+        return now -> {
+            var check = newest.get();
+            if (check.isDone() && check.join() && find(hash, now).isEmpty()) {
+                newest.set(CompletableFuture.supplyAsync(() -> verify(hash, now, issuer), Thread::startVirtualThread)
+                        .handle((claims, unavailable) -> unavailable == null && claims.isPresent()));
+            }
+            return check.getNow(true);
+        };
     }
 
     private Optional<Claims> checkUnknown(Supplier<Optional<Claims>> check) {

@@ -3,11 +3,13 @@ package dev.synod.server.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.server.rest.Eventually;
 import dev.synod.server.security.VerifiedJwts.Claims;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,38 @@ class VerifiedJwtsTest {
 
         assertThat(asking).as("further checks").isEmpty();
         isUnavailableAt(33);
+    }
+
+    @Test
+    void aRequestThatLastsEndsAfterItsKeyIsWithdrawn() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var verdict = new CompletableFuture<Optional<Claims>>();
+        var isValid = verified.watch(hash, verdict::join);
+
+        assertThat(isValid.test(NOW.plusSeconds(31))).as("while the issuer is asked").isTrue();
+        verdict.complete(Optional.empty());
+
+        Eventually.await("the refusal", () -> !isValid.test(NOW.plusSeconds(32)));
+    }
+
+    @Test
+    void aRequestThatLastsSurvivesAnOutageAsLongAsItsJwt() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var checks = new AtomicInteger();
+        var isValid = verified.watch(hash, () -> {
+            checks.incrementAndGet();
+            return down();
+        });
+
+        for (int minute = 1; minute < 15; minute++) {
+            int due = minute;
+            Eventually.await("a check", () -> {
+                assertThat(isValid.test(NOW.plusSeconds(60L * due))).isTrue();
+                return checks.get() >= due;
+            });
+        }
+
+        Eventually.await("the end", () -> !isValid.test(NOW.plusSeconds(900)));
     }
 
     private void isUnavailableAt(int second) {
