@@ -14,8 +14,6 @@ final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
     private static final String CALLERS = ApiSecurityConfiguration.FILE;
-    private static final String PREFIX = "spring.mvc.servlet.path";
-    private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
 
     private ApiAddress() {}
 
@@ -48,25 +46,13 @@ final class ApiAddress {
 
     /**
      * Refuses an API that other machines can reach without authentication, unless {@code synod.security.open} allows
-     * it. With callers, refuses a prefix that would move the API away from their authentication.
+     * it.
      *
      * @throws InvalidServerSettingException which names the possible remedies
      */
     static void refuseStrangers(SynodServerProperties.Security security, Environment environment) {
-        if (security.callers() != null) {
-            var prefix = environment.getProperty(PREFIX, "/");
-            if (!prefix.isEmpty() && !prefix.equals("/")) {
-                throw new InvalidServerSettingException(PREFIX + " is " + prefix + ", but callers are authenticated"
-                        + " only below /v1. Remove it. If you need a prefix, let a proxy add it");
-            }
-            return;
-        }
-        if (Binder.get(environment).bind(JWT, Bindable.mapOf(String.class, Object.class)).isBound()) {
-            throw new InvalidServerSettingException(JWT + " is set, but " + CALLERS
-                    + " is not. Set it to a file that says what each token's subject may do");
-        }
         var address = address(environment);
-        if (!Loopback.is(address) && !security.open()) {
+        if (security.callers() == null && !Loopback.is(address) && !security.open()) {
             throw new InvalidServerSettingException(
                     ADDRESS + " is " + address + ", so other machines can reach the API, but no setting"
                     + " says who may do what. Set " + CALLERS + " to a file with the callers' rights, or set "

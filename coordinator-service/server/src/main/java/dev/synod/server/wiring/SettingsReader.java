@@ -38,6 +38,7 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
         binder.bind("server.address", InetAddress.class);
         binder.bind(OPERATIONS_PORT, Integer.class);
         var properties = binder.bindOrCreate("synod", SynodServerProperties.class);
+        CallerSettingsCheck.refuseWrong(properties.security(), environment);
         ApiAddress.refuseStrangers(properties.security(), environment);
         var plan = NodeConfiguration.of(properties, hostName);
         PeerCertificates.refuseStrangers(properties, plan.peers());

@@ -236,13 +236,6 @@ class SettingsTest {
         }
 
         @Test
-        void doesNotStartWithCallersAndAPrefixThatWouldHideItsPathsFromThem() {
-            assertThatThrownBy(() -> plan("pod", "--synod.security.callers=c.yaml", "--spring.mvc.servlet.path=/a"))
-                    .hasMessage("spring.mvc.servlet.path is /a, but callers are authenticated only below /v1. Remove"
-                            + " it. If you need a prefix, let a proxy add it");
-        }
-
-        @Test
         void leavesHealthAndMetricsToAPortOfTheirOwn() {
             assertThat(operationsPort(ANYWHERE, "--synod.security.open=true")).isEqualTo("0.0.0.0:7173");
         }

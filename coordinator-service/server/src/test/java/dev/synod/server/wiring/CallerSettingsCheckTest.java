@@ -1,0 +1,47 @@
+package dev.synod.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
+import org.springframework.core.env.StandardEnvironment;
+
+final class CallerSettingsCheckTest {
+
+    private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
+    private static final String KEY = "--" + JWT + ".public-key-location=";
+
+    private static void readWithCallers(String... settings) {
+        var environment = new StandardEnvironment();
+        var sources = environment.getPropertySources();
+        sources.addFirst(new SimpleCommandLinePropertySource("callers", new String[] {"--synod.security.callers=c"}));
+        sources.addFirst(new SimpleCommandLinePropertySource(settings));
+        SettingsReader.read(environment, "pod");
+    }
+
+    @Test
+    void aPrefixMustNotMoveTheApiAwayFromItsAuthentication() {
+        assertThatThrownBy(() -> readWithCallers("--spring.mvc.servlet.path=/a"))
+                .hasMessage("spring.mvc.servlet.path is /a, but callers are authenticated only below /v1. Remove it."
+                        + " If you need a prefix, let a proxy add it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"issuer-uri", "jwk-set-uri"})
+    void aKeyFileIsNotIgnored(String address) {
+        assertThatThrownBy(() -> readWithCallers(KEY + "file:k.pem", "--" + JWT + "." + address + "=https://a.example"))
+                .hasMessage(JWT + " has both public-key-location and " + address
+                        + ", so the key's file would be ignored. Remove one of them");
+    }
+
+    @Test
+    void aKeyFileNeedsItsScheme() {
+        assertThatThrownBy(() -> readWithCallers(KEY + "/keys/k.pem"))
+                .hasMessage(JWT + ".public-key-location is /keys/k.pem. Write file:/keys/k.pem");
+        assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", "--spring.mvc.servlet.path=/"))
+                .doesNotThrowAnyException();
+    }
+}
