@@ -201,7 +201,7 @@ public final class Problems {
     static Problem archiveUnavailable() {
         return of(
                 ProblemType.OVERLOADED,
-                "These events are in the archive, and its database does not answer now. Try again later.");
+                "These events are in the archive, which this instance cannot read now. Try again later.");
     }
 
     static Problem tooLarge(String detail, int limit) {

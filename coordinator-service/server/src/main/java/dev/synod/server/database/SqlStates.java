@@ -1,6 +1,7 @@
 package dev.synod.server.database;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Finds the database's own error inside an exception. */
@@ -22,10 +23,12 @@ public final class SqlStates {
         return causes(failure).anyMatch(SQLException.class::isInstance);
     }
 
-    /** The message of the innermost cause, in one line. */
+    /** The message of the innermost cause that has one, in one line. */
     public static String reason(Throwable failure) {
-        var innermost = causes(failure).reduce(failure, (outer, inner) -> inner);
-        return String.valueOf(innermost.getMessage()).lines().map(String::strip).findFirst().orElse("no reason given");
+        return causes(failure)
+                .flatMap(cause -> Objects.toString(cause.getMessage(), "").lines().map(String::strip).limit(1))
+                .reduce((outer, inner) -> inner)
+                .orElse("no reason given");
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
