@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -21,6 +20,9 @@ final class VerifiedJwts {
 
     /** An issuer may withdraw a key, so each JWT is checked again after this time. */
     private static final Duration KEPT_FOR = Duration.ofSeconds(30);
+
+    /** For a while after {@code exp}, the issuer still accepts a JWT. Requests that last share such a verdict. */
+    private static final Duration SHARED_FOR = Duration.ofSeconds(2);
 
     /** If its issuer cannot say, a JWT counts so long after its last successful check. */
     private static final Duration KEPT_IN_OUTAGE = Duration.ofMinutes(15);
@@ -61,6 +63,10 @@ final class VerifiedJwts {
             this.at = at;
         }
 
+        boolean counts(Instant now, Duration keptFor) {
+            return isWithin(keptFor, at, now) && claims.isValid(now);
+        }
+
         /** All requests with this JWT share one check. If it fails, the next one comes at the usual time. */
         synchronized CompletableFuture<Optional<Claims>> checkAgain(Instant now, Supplier<Optional<Claims>> check) {
             if (recheck.filter(last -> isWithin(KEPT_FOR, last.at(), now)).isEmpty()) {
@@ -97,15 +103,34 @@ final class VerifiedJwts {
      * begins to {@link #verify} the JWT again, and a later test has the result.
      */
     Predicate<Instant> watch(TokenHash hash, Supplier<Optional<Claims>> issuer) {
-        var newest = new AtomicReference<>(CompletableFuture.completedFuture(true));
-        return now -> {
-            var check = newest.get();
-            if (check.isDone() && check.join() && find(hash, now).isEmpty()) {
-                newest.set(CompletableFuture.supplyAsync(() -> verify(hash, now, issuer), Thread::startVirtualThread)
-                        .handle((claims, unavailable) -> unavailable == null && claims.isPresent()));
+        return new Watch(hash, issuer)::counts;
+    }
+
+    private final class Watch {
+        private final TokenHash hash;
+        private final Supplier<Optional<Claims>> issuer;
+        private CompletableFuture<Boolean> check = CompletableFuture.completedFuture(true);
+
+        /** Kept here too, since other JWTs may replace it while the issuer cannot say. */
+        private Optional<Verified> last;
+
+        Watch(TokenHash hash, Supplier<Optional<Claims>> issuer) {
+            this.hash = hash;
+            this.issuer = issuer;
+            last = Optional.ofNullable(tokens.get(hash));
+        }
+
+        synchronized boolean counts(Instant now) {
+            var known = Optional.ofNullable(tokens.get(hash));
+            last = known.or(() -> last);
+            boolean isDue = known.filter(it -> it.counts(now, KEPT_FOR) || isWithin(SHARED_FOR, it.at, now)).isEmpty();
+            if (isDue && check.getNow(false)) {
+                boolean countsInOutage = last.filter(it -> it.counts(now, KEPT_IN_OUTAGE)).isPresent();
+                check = CompletableFuture.supplyAsync(() -> verify(hash, now, issuer), Thread::startVirtualThread)
+                        .handle((claims, unavailable) -> unavailable == null ? claims.isPresent() : countsInOutage);
             }
             return check.getNow(true);
-        };
+        }
     }
 
     private Optional<Claims> checkUnknown(Supplier<Optional<Claims>> check) {
@@ -141,8 +166,7 @@ final class VerifiedJwts {
     }
 
     private Optional<Verified> find(TokenHash hash, Instant now, Duration age) {
-        return Optional.ofNullable(tokens.get(hash))
-                .filter(token -> isWithin(age, token.at, now) && token.claims.isValid(now));
+        return Optional.ofNullable(tokens.get(hash)).filter(token -> token.counts(now, age));
     }
 
     private static boolean isWithin(Duration time, Instant since, Instant now) {

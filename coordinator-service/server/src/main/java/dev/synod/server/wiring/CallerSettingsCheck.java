@@ -5,7 +5,6 @@ import java.util.List;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ResourceUtils;
 
 /** Refuses settings of Spring with which callers would not be authenticated as the operator expects. */
 final class CallerSettingsCheck {
@@ -45,7 +44,7 @@ final class CallerSettingsCheck {
                         + ", so the key's file would be ignored. Remove one of them");
             }
         }
-        if (!ResourceUtils.isUrl(key)) {
+        if (!key.contains(":")) {
             throw new InvalidServerSettingException(JWT + "." + KEY + " is " + key + ". Write file:" + key);
         }
     }

@@ -86,9 +86,9 @@ class CallerAuthenticationTest {
     void aRequestLastsAsLongAsANewOneWouldBeAllowed() {
         var permission = (Permission) Objects.requireNonNull(authenticate("a.b.shop").getCredentials());
 
-        Eventually.await("further checks", () -> {
+        Eventually.await("another check", () -> {
             assertThat(permission.refusal()).isEmpty();
-            return checks.get() > 3;
+            return checks.get() > 1;
         });
         isWithdrawn.set(true);
 

@@ -122,6 +122,38 @@ class VerifiedJwtsTest {
         Eventually.await("the end", () -> !isValid.test(NOW.plusSeconds(900)));
     }
 
+    @Test
+    void aRequestThatLastsSurvivesAnOutageAlsoIfOtherJwtsHaveReplacedItsOwn() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var checks = new AtomicInteger();
+        var isValid = verified.watch(hash, () -> {
+            checks.incrementAndGet();
+            return down();
+        });
+        IntStream.range(0, VerifiedJwts.MOST)
+                .forEach(i -> verified.verify(TokenHash.shown("a.b." + i), NOW, () -> Optional.of(CLAIMS)));
+
+        Eventually.await("several checks", () -> {
+            assertThat(isValid.test(NOW.plusSeconds(1))).isTrue();
+            return checks.get() >= 3;
+        });
+    }
+
+    /** The issuer allows some clock skew, so only it can tell when such a JWT ends. */
+    @Test
+    void requestsThatLastShareTheChecksOfAnExpiredJwt() {
+        var expired = Optional.of(new Claims(CLAIMS.subject(), Optional.of(NOW)));
+        verified.verify(hash, NOW.plusSeconds(10), () -> expired);
+        var isValid = verified.watch(hash, VerifiedJwtsTest::down);
+
+        var tests = new AtomicInteger();
+        Eventually.await("time for a check, which would fail", () -> {
+            assertThat(isValid.test(NOW.plusSeconds(11))).isTrue();
+            return tests.incrementAndGet() > 20;
+        });
+        Eventually.await("the end, also in an outage", () -> !isValid.test(NOW.plusSeconds(13)));
+    }
+
     private void isUnavailableAt(int second) {
         assertThatThrownBy(() -> verified.verify(hash, NOW.plusSeconds(second), VerifiedJwtsTest::down))
                 .isInstanceOf(IssuerUnavailableException.class);

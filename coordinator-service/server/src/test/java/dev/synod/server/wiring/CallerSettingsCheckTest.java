@@ -43,5 +43,6 @@ final class CallerSettingsCheckTest {
                 .hasMessage(JWT + ".public-key-location is /keys/k.pem. Write file:/keys/k.pem");
         assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", "--spring.mvc.servlet.path=/"))
                 .doesNotThrowAnyException();
+        assertThatCode(() -> readWithCallers(KEY + "base64:LS0t")).doesNotThrowAnyException();
     }
 }
