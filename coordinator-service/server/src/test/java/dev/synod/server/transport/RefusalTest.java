@@ -17,6 +17,7 @@ import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -234,7 +235,7 @@ final class RefusalTest {
     @Test
     void aCallerThatHasSentNothingGetsNoFarewell() throws Exception {
         network.start(network.alone(ONE), heard);
-        try (var slow = new Socket(Loopback.HOST, network.at(ONE).port())) {
+        try (var slow = new Socket(InetAddress.getLoopbackAddress(), network.at(ONE).port())) {
             slow.setSoTimeout(20_000);
 
             assertThat(slow.getInputStream().readAllBytes()).isEmpty();
