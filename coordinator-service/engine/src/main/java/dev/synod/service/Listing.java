@@ -8,11 +8,11 @@ import dev.synod.service.RequestContext.Consistency;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A listing of entries by name, which can also be searched, and sorted in another order.
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * @param orders the other orders, by the value of the parameter {@code sort}
  */
 record Listing<T>(
-        BiFunction<CoordinationState, String, PageRequest.Source<T>> in,
+        BiFunction<CoordinationState, Predicate<String>, PageRequest.Source<T>> in,
         Function<T, String> name,
         Map<String, Comparator<T>> orders) {
 
@@ -44,7 +44,7 @@ record Listing<T>(
         if (page.search().isEmpty() && order.isEmpty()) {
             return node.show(
                     consistency,
-                    state -> page.read(in.apply(state, ""), name),
+                    state -> page.read(in.apply(state, page::matches), name),
                     (listed, position) -> new Result.Ok<>(body.apply(listed), position),
                     request);
         }
@@ -74,7 +74,7 @@ record Listing<T>(
         while (true) {
             String from = after;
             var part = node.read(
-                    consistency, state -> in.apply(state, page.search()).list(page.prefix(), from, AT_ONCE), request);
+                    consistency, state -> in.apply(state, page::matches).list(page.prefix(), from, AT_ONCE), request);
             if (!(part instanceof Answer.Done<List<T>> done)
                     || done.value().isEmpty()
                     || !matches.add(done.value())) {
@@ -99,9 +99,7 @@ record Listing<T>(
 
         /** Adds those of a part that match. Returns whether later parts can matter. */
         private boolean add(List<T> part) {
-            part.stream()
-                    .filter(entry -> name.apply(entry).toLowerCase(Locale.ROOT).contains(page.search()))
-                    .forEach(found::add);
+            part.stream().filter(entry -> page.matches(name.apply(entry))).forEach(found::add);
             order.ifPresent(wanted -> {
                 found.sort(wanted);
                 found.subList(Math.min(page.limit(), found.size()), found.size()).clear();

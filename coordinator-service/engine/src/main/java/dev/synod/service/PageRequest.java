@@ -33,6 +33,10 @@ public record PageRequest(
      */
     record Page(String prefix, String after, int limit, String search) {
 
+        boolean matches(String name) {
+            return search.isEmpty() || name.toLowerCase(Locale.ROOT).contains(search);
+        }
+
         /** Reads the page, and looks whether there is another one. A list can have fewer entries than the limit. */
         <T> Listed<T> read(Source<T> listing, Function<T, String> name) {
             List<T> found = listing.list(prefix, after, limit);

@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -308,7 +309,7 @@ public final class CoordinationState {
     }
 
     /** Lists the locks that are held or waited for, by name. It may leave some out: see {@link LockTable#page}. */
-    public List<LockView> locks(String prefix, String after, int limit, String search) {
+    public List<LockView> locks(String prefix, String after, int limit, Predicate<String> search) {
         return locks.page(new Pages.Range(prefix, after, limit), search).stream().map(LockEntry::seen).toList();
     }
 

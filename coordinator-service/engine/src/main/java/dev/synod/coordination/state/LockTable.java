@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -409,8 +410,8 @@ final class LockTable {
     }
 
     /** Returns a page, which is shorter if its locks have many holds, or after {@link Pages#matching} a search. */
-    List<LockEntry> page(Pages.Range range, String search) {
-        return Pages.matching(Pages.page(byName, range, LockEntry::size), search, lock -> lock.name().text());
+    List<LockEntry> page(Pages.Range range, Predicate<String> search) {
+        return Pages.matching(Pages.page(byName, range, LockEntry::size), lock -> search.test(lock.name().text()));
     }
 
     Iterable<LockEntry> all() {

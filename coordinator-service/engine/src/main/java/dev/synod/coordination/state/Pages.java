@@ -2,9 +2,8 @@ package dev.synod.coordination.state;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
@@ -43,14 +42,10 @@ final class Pages {
         return page;
     }
 
-    /**
-     * Returns the entries whose names contain {@code search}, and the last one, after which the next page begins.
-     *
-     * @param search in small letters; the empty text matches all
-     */
-    static <T> List<T> matching(List<T> page, String search, Function<T, String> name) {
+    /** Returns the entries that match, and the last one, after which the next page begins. */
+    static <T> List<T> matching(List<T> page, Predicate<T> matches) {
         return IntStream.range(0, page.size())
-                .filter(i -> i == page.size() - 1 || name.apply(page.get(i)).toLowerCase(Locale.ROOT).contains(search))
+                .filter(i -> i == page.size() - 1 || matches.test(page.get(i)))
                 .mapToObj(page::get)
                 .toList();
     }

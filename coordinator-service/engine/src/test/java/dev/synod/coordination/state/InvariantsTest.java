@@ -104,7 +104,7 @@ class InvariantsTest {
                 assertThat(token).isGreaterThan(before);
                 before = token;
                 play.release("ledger", "a");
-                assertThat(play.coordination.locks("", "", 1, "")).as("the lock is forgotten").isEmpty();
+                assertThat(play.coordination.locks("", "", 1, name -> true)).as("the lock is forgotten").isEmpty();
             }
         }
 

@@ -382,13 +382,13 @@ class LockTableTest {
         void aSearchLeavesOutOtherLocksExceptTheOneAfterWhichItGoesOn() {
             List.of("a", "b.Found", "c", "d", "e.found").forEach(lock -> play.ask(Ask.of(lock, "h").in(mine)));
 
-            assertThat(play.coordination.locks("", "", 4, "found"))
+            assertThat(play.coordination.locks("", "", 4, name -> name.endsWith("ound")))
                     .extracting(lock -> lock.name().text())
                     .containsExactly("b.Found", "d");
         }
 
         private List<String> names(String prefix, String after, int limit) {
-            return play.coordination.locks(prefix, after, limit, "").stream()
+            return play.coordination.locks(prefix, after, limit, name -> true).stream()
                     .map(lock -> lock.name().text())
                     .toList();
         }

@@ -76,7 +76,7 @@ class ManyLocksTest {
             assertThat(outcome)
                     .isEqualTo(new Outcome.LocksUnavailable(List.of(new Outcome.LocksUnavailable.Occupied(
                             new LockName("b"), b.holders(), 0, Optional.empty()))));
-            assertThat(play.coordination.locks("", "", 10, "")).hasSize(1);
+            assertThat(play.coordination.locks("", "", 10, name -> true)).hasSize(1);
         }
 
         @Test

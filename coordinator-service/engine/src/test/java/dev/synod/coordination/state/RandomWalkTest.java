@@ -183,7 +183,7 @@ class RandomWalkTest {
                 same(coordination.runs(job, Optional.empty(), 100), runs);
                 runs.forEach(run -> same(coordination.run(job, run.firing()), Optional.of(run)));
             }
-            same(coordination.locks("", "", 100, "").stream().map(Bare::of).toList(), used);
+            same(coordination.locks("", "", 100, name -> true).stream().map(Bare::of).toList(), used);
             for (ElectionName election : RandomCommands.ELECTIONS) {
                 var expected = naive.elections.election(election);
                 same(Bare.of(coordination.election(election)), expected);
