@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -62,7 +63,7 @@ final class DatabaseCheck {
 
     private RuntimeException notReached(SQLException failed) {
         String state = String.valueOf(failed.getSQLState());
-        String why = String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
+        String why = Objects.toString(failed.getMessage(), "").lines().findFirst().orElse("no reason given");
         return switch (state) {
             case "28P01", "28000", "08004" ->
                 new JournalRefusedException(
