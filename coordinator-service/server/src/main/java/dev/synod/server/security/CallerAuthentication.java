@@ -40,6 +40,7 @@ final class CallerAuthentication implements AuthenticationManager {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallerAuthentication.class);
     private static final int DNS_NAME = 2;
+    private static final int LONGEST_REASON = 500;
 
     private final CallersFile file;
     private final Optional<JwtDecoder> decoder;
@@ -91,7 +92,7 @@ final class CallerAuthentication implements AuthenticationManager {
     /** Empty for a JWT that only its issuer can verify. */
     private Optional<Proofs> bearingAtOnce(String secret) {
         var hash = TokenHash.shown(secret);
-        return isJwt(secret)
+        return isJwt(secret, hash)
                 ? verified.find(hash, Instant.now()).map(claims -> bearingJwt(hash, secret, claims))
                 : Optional.of(bearingToken(hash));
     }
@@ -142,14 +143,17 @@ final class CallerAuthentication implements AuthenticationManager {
 
     private Proofs bearing(String secret) {
         var hash = TokenHash.shown(secret);
-        return decoder.filter(issuer -> isJwt(secret))
+        return decoder.filter(issuer -> isJwt(secret, hash))
                 .flatMap(issuer -> verified.verify(hash, Instant.now(), () -> verify(secret)))
                 .map(claims -> bearingJwt(hash, secret, claims))
                 .orElseGet(() -> bearingToken(hash));
     }
 
-    private static boolean isJwt(String secret) {
-        return StringUtils.countOccurrencesOf(secret, ".") == 2;
+    /** A token whose hash is in the callers file needs no issuer, whatever its form. */
+    private boolean isJwt(String secret, TokenHash hash) {
+        return StringUtils.countOccurrencesOf(secret, ".") == 2
+                && !(file.callers().authenticate(bearingToken(hash).credentials(), Instant.now())
+                        instanceof CallerLookup.Known);
     }
 
     private static Proofs bearingToken(TokenHash hash) {
@@ -200,7 +204,7 @@ final class CallerAuthentication implements AuthenticationManager {
     /** The caller only hears that its credentials are unknown. */
     private void logRefusal(Failure kind, String reason) {
         if (isFirstInThisMinute(kind)) {
-            LOG.info("refused a JWT: {}", reason.replaceAll("\\p{Cc}", "?"));
+            LOG.info("refused a JWT: {}", StringUtils.truncate(reason, LONGEST_REASON).replaceAll("\\p{Cc}", "?"));
         }
     }
 

@@ -216,7 +216,7 @@ final class Handshake {
     /** As {@link #printable(String)}, with at most {@code length} characters of the text. */
     static String printable(String text, int length) {
         String shortened = text.length() <= length ? text : text.substring(0, length) + "…";
-        return shortened.replaceAll("\\p{Cntrl}", "?");
+        return shortened.replaceAll("\\p{Cc}", "?");
     }
 
     private static Optional<Refusal> refused(Reason reason, String sentence) {

@@ -35,6 +35,8 @@ import org.springframework.security.oauth2.server.resource.authentication.Bearer
 @Isolated("it reads the log")
 class CallerAuthenticationTest {
 
+    private static final String DOTTED = "a.static.token";
+
     private final AtomicBoolean isWithdrawn = new AtomicBoolean();
     private final AtomicInteger checks = new AtomicInteger();
     private final Logger logger = (Logger) LoggerFactory.getLogger(CallerAuthentication.class);
@@ -43,7 +45,11 @@ class CallerAuthenticationTest {
     private final CallerAuthentication authentication;
 
     CallerAuthenticationTest(@TempDir Path directory) throws IOException {
-        var callers = "callers: [{name: shop, subject: shop, rights: ['*:read:*']}]";
+        var callers = """
+                callers:
+                  - {name: shop, subject: shop, rights: ['*:read:*']}
+                  - {name: web, token: '%s', rights: ['*:read:*']}
+                """.formatted(TokenHash.shown(DOTTED));
         file = CallersFile.open(Files.writeString(directory.resolve("callers.yaml"), callers));
         authentication =
                 new CallerAuthentication(file, Optional.of(this::decode), new CallerCertificates(Optional.empty()));
@@ -110,6 +116,25 @@ class CallerAuthenticationTest {
                 "refused a JWT: the callers file lacks its subject web?forged line",
                 "refused a JWT: its form, type, algorithm, key or signature is wrong. Only RS256 may be allowed: see"
                         + " spring.security.oauth2.resourceserver.jwt.jws-algorithms");
+    }
+
+    @Test
+    void aListedTokenWithTwoDotsIsNotTakenForAJwt() {
+        isWithdrawn.set(true);
+
+        assertThat(authenticate(DOTTED).getPrincipal())
+                .isInstanceOfSatisfying(Caller.class, caller -> assertThat(caller.name()).isEqualTo("web"));
+        assertThat(authentication.authenticateAtOnce(DOTTED)).isPresent();
+        assertThat(checks).hasValue(0);
+        assertThat(log.list).isEmpty();
+    }
+
+    @Test
+    void theLogHasOnlyTheBeginningOfALongSubject() {
+        isRefused("a.b." + "x".repeat(5_000));
+
+        assertThat(log.list).singleElement().satisfies(line ->
+                assertThat(line.getFormattedMessage()).hasSizeLessThan(600).contains("subject xxx"));
     }
 
     private void isRefused(String token) {
