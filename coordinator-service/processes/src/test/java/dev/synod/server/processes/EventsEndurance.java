@@ -1,6 +1,7 @@
 package dev.synod.server.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.Relation;
@@ -23,7 +24,7 @@ class EventsEndurance {
     private static final int PROCESSES = 5;
     private static final int KILLS = 5;
     private static final int HANDOVERS = 1_000;
-    private static final int THOUSANDS_OF_SESSIONS = Integer.getInteger("endure.sessions", 10_000) / 1_000;
+    private static final int THOUSANDS_OF_SESSIONS = Integer.getInteger("endure.sessions", 16_000) / 1_000;
     private static final long SEED = Long.getLong("endure.seed", System.nanoTime());
 
     @Test
@@ -127,11 +128,10 @@ class EventsEndurance {
             System.out.printf("%d,000 sessions, each told what the one before knew: %d components at most%n",
                     THOUSANDS_OF_SESSIONS, passers.largest());
             assertThat(passers.largest()).isLessThan(64);
-            var lastHalf = sizes.subList(THOUSANDS_OF_SESSIONS / 2 - 1, THOUSANDS_OF_SESSIONS);
-            long smallest = lastHalf.stream().mapToLong(size -> size).min().orElseThrow();
-            // As many are remembered all the time; only slots from 16,384 on, in this half, take a third byte.
-            assertThat(lastHalf).as("a size that has levelled off").allSatisfy(size ->
-                    assertThat((double) size).isLessThan(1.1 * smallest));
+            // Slots from 16,384 on take a third byte. After 10,000 sessions, all remembered ones have such slots.
+            var lastQuarter = sizes.subList(THOUSANDS_OF_SESSIONS * 3 / 4 - 1, THOUSANDS_OF_SESSIONS);
+            assertThat(lastQuarter).as("a size that has levelled off").allSatisfy(size ->
+                    assertThat(size).isCloseTo(lastQuarter.getFirst(), withinPercentage(1)));
         }
     }
 }

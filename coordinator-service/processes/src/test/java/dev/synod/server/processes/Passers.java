@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,8 +42,8 @@ final class Passers {
     }
 
     long snapshotBytes() throws IOException {
-        try (var client = new LeanClient(node.port())) {
-            return client.call("GET", "/v1/cluster/snapshot", "").body().length();
+        try (var backup = URI.create("http://127.0.0.1:" + node.port() + "/v1/cluster/snapshot").toURL().openStream()) {
+            return backup.readAllBytes().length;
         }
     }
 }
