@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
@@ -28,6 +32,14 @@ class HundredKillsEndurance {
     private static final int HOLDS = 500;
     private static final Duration PAUSE = Duration.ofMillis(30);
 
+    /** A slow machine restarts slowly, so its clients would fill the cluster's memory for locks. */
+    private static final int KEPT_HOLDS = 40_000;
+
+    /** A session that acquires no more locks. */
+    private record Finished(String session, List<String> locks) {}
+
+    private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
+    private final Set<String> released = new HashSet<>();
     private final Map<String, Long> held = new ConcurrentHashMap<>();
     private final AtomicLong lastAnswer = new AtomicLong();
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
@@ -53,7 +65,9 @@ class HundredKillsEndurance {
                 cluster.start();
                 if (kill % ALL_EVERY == 0) {
                     verify(cluster.node(1 + moments.nextInt(3)));
-                    System.out.printf("%d kills, %d acknowledged holds, none lost%n", kill, held.size());
+                    System.out.printf("%d kills, %d acknowledged holds and %d releases, none lost%n",
+                            kill, held.size() + released.size(), released.size());
+                    releaseOldest(cluster.node(1));
                 }
             }
             ended = true;
@@ -102,20 +116,43 @@ class HundredKillsEndurance {
             try (var client = new LeanClient(cluster.node(1 + turn++ % 3).port())) {
                 var opened = client.call("POST", "/v1/sessions", "{\"process\":\"k\",\"ttl\":\"10h\"}");
                 var session = opened.body().replaceAll("(?s).*\"id\":\"([^\"]+)\".*", "$1");
-                for (int holds = 0; !ended && holds < HOLDS; holds++) {
-                    var lock = "k" + number + "-" + held.size() + "-" + Long.toHexString(random.nextLong());
-                    var asked = System.nanoTime();
-                    var answer = client.call("PUT", "/v1/locks/" + lock + "/holds/h",
-                            "{\"session\":\"" + session + "\"}");
-                    if (answer.status() != 200) {
-                        break;
-                    }
-                    held.put(lock, answer.number("fencingToken"));
-                    lastAnswer.accumulateAndGet(asked, Math::max);
-                    LockSupport.parkNanos(PAUSE.toNanos()); // the listing of all locks is to stay short
-                }
+                acquire(client, session, "k" + number + "-");
             } catch (IOException killed) {
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            }
+        }
+    }
+
+    private void acquire(LeanClient client, String session, String prefix) throws IOException {
+        var locks = new ArrayList<String>();
+        try {
+            while (!ended && locks.size() < HOLDS) {
+                var lock = prefix + held.size() + "-" + Long.toHexString(random.nextLong());
+                var asked = System.nanoTime();
+                var answer = client.call("PUT", "/v1/locks/" + lock + "/holds/h", "{\"session\":\"" + session + "\"}");
+                if (answer.status() != 200) {
+                    break;
+                }
+                held.put(lock, answer.number("fencingToken"));
+                locks.add(lock);
+                lastAnswer.accumulateAndGet(asked, Math::max);
+                LockSupport.parkNanos(PAUSE.toNanos()); // the listing of all locks is to stay short
+            }
+        } finally {
+            if (!locks.isEmpty()) {
+                finished.add(new Finished(session, locks));
+            }
+        }
+    }
+
+    private void releaseOldest(InstanceProcess node) throws IOException {
+        try (var client = new LeanClient(node.port())) {
+            while (held.size() > KEPT_HOLDS) {
+                var oldest = finished.remove();
+                var closed = client.call("DELETE", "/v1/sessions/" + oldest.session(), "");
+                assertThat(closed.status()).as(closed.body()).isEqualTo(204);
+                oldest.locks().forEach(held::remove);
+                released.addAll(oldest.locks());
             }
         }
     }
@@ -124,6 +161,7 @@ class HundredKillsEndurance {
         var acknowledged = Map.copyOf(held);
         var found = node.tokensByLock();
         acknowledged.forEach((lock, token) -> assertThat(found.get(lock)).as(lock).isEqualTo(token));
+        assertThat(released).as("released locks").noneMatch(found::containsKey);
         assertThat(found.values()).as("tokens").doesNotHaveDuplicates();
     }
 }
