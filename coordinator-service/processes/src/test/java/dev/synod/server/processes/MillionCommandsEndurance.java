@@ -28,8 +28,9 @@ class MillionCommandsEndurance {
             }
             // Clients go on, but leave the two processors of a small machine time for a JVM to start.
             try (var load = new Load(ports, 1)) {
-                restart(cluster, load);
+                long restart = restart(cluster, load);
                 replace(cluster, load);
+                assertThat(restart).as("ms to restart").isLessThan(5_000); // last, since a slow machine misses it
             }
         }
     }
@@ -65,7 +66,8 @@ class MillionCommandsEndurance {
         assertThat(last).as(what).isLessThan(middle * 5 / 4);
     }
 
-    private static void restart(ClusterOfProcesses cluster, Load load) {
+    /** Returns the milliseconds from the start to readiness. */
+    private static long restart(ClusterOfProcesses cluster, Load load) {
         var node = cluster.followers().getFirst();
         node.kill();
         long before = load.commands();
@@ -73,7 +75,7 @@ class MillionCommandsEndurance {
         node.start().awaitReady(ClusterOfProcesses.START);
         System.out.printf("restart of one node to ready: %d ms, %d commands meanwhile%n",
                 millisSince(begun), load.commands() - before);
-        assertThat(millisSince(begun)).as("ms to restart").isLessThan(5_000);
+        return millisSince(begun);
     }
 
     private static void replace(ClusterOfProcesses cluster, Load load) {
