@@ -1,6 +1,8 @@
 package dev.synod.server.rest.http;
 
 import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
+import dev.synod.api.ProblemType.Happened;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
@@ -17,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.context.request.NativeWebRequest;
@@ -89,22 +92,29 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
     private void answer(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        if (request.getAttribute(WaitingRequests.REFUSAL) instanceof Problem refusal) {
-            ProblemResponses.write(refusal, mapper, response);
-            return;
-        }
         var reply = switch (value) {
             case Result<?> result -> new Reply.Plain(result);
             case Reply other -> other;
             case null, default -> throw new IllegalStateException("neither a Result nor a Reply: " + value);
         };
-        if (reply instanceof Reply.Streamed streamed && request.getMethod().equals("HEAD")) {
+        if (request.getAttribute(WaitingRequests.REFUSAL) instanceof Problem refusal && hadNoEffect(request, reply)) {
+            ProblemResponses.write(refusal, mapper, response);
+        } else if (reply instanceof Reply.Streamed streamed && request.getMethod().equals("HEAD")) {
             write(headersOf(streamed), status, response);
         } else if (reply instanceof Reply.Streamed || !request.getMethod().equals("GET")) {
             write(reply, status, response); // streams count their news, and other answers are like their requests
         } else {
             unread.write(ClientConnection.of(request), USUAL_BYTES + size(reply), () -> write(reply, status, response));
         }
+    }
+
+    /** A refusal says so. But a lock can be granted before its request has left the queue. */
+    private static boolean hadNoEffect(HttpServletRequest request, Reply reply) {
+        if (request.getMethod().equals("GET") || request.getMethod().equals("HEAD")) {
+            return true;
+        }
+        return reply instanceof Reply.Plain(Result.Failed<?> failed)
+                && ProblemType.of(failed.problem().type()).map(ProblemType::happened).equals(Optional.of(Happened.NO));
     }
 
     /**

@@ -3,6 +3,8 @@ package dev.synod.server.rest.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Result;
@@ -10,6 +12,7 @@ import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -51,6 +54,29 @@ class ReplyWriterTest {
         assertThat(failure(new Result.Ok<>(new Faulty("a"), Position.ZERO)))
                 .isInstanceOf(RuntimeException.class)
                 .hasRootCauseMessage("a defect");
+    }
+
+    /** The refusal would say that the request had no effect. */
+    @Test
+    void aCallerThatLosesItsRightsWhileItWaitsLearnsWhatItHasChanged() throws IOException {
+        var granted = new Result.Ok<>(new Page(List.of()), Position.ZERO);
+
+        assertThat(statusAfterRefusal("PUT", granted)).isEqualTo(200);
+        assertThat(statusAfterRefusal("PUT", failed(ProblemType.UNKNOWN_OUTCOME))).isEqualTo(504);
+        assertThat(statusAfterRefusal("PUT", failed(ProblemType.OVERLOADED))).isEqualTo(401);
+        assertThat(statusAfterRefusal("GET", granted)).isEqualTo(401);
+    }
+
+    private static Result<Page> failed(ProblemType type) {
+        return new Result.Failed<>(Problem.of(type, "why", Map.of()), Position.ZERO);
+    }
+
+    private int statusAfterRefusal(String method, Result<?> result) throws IOException {
+        var request = new MockHttpServletRequest(method, "/v1/locks/l/holds/h");
+        request.setAttribute(WaitingRequests.REFUSAL, Problem.of(ProblemType.UNAUTHENTICATED, "too late", Map.of()));
+        var response = new MockHttpServletResponse();
+        writer.write(result, 200, request, response);
+        return response.getStatus();
     }
 
     private Exception failure(Object reply) {
