@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.naming.InvalidNameException;
@@ -86,14 +87,19 @@ final class CallerAuthentication implements AuthenticationManager {
 
     /** Empty if the token is not valid, or if only an issuer can tell. Never blocks. */
     Optional<Authentication> authenticateAtOnce(String secret) {
-        return bearingAtOnce(secret).flatMap(this::knownAtOnce);
+        return bearingAtOnce(secret, hash -> verified.find(hash, Instant.now())).flatMap(this::knownAtOnce);
+    }
+
+    /** Whether a token counted when it was last checked. Never blocks. Its request must still be authenticated. */
+    boolean isKnown(String secret, Instant now) {
+        return bearingAtOnce(secret, hash -> verified.findLast(hash, now)).flatMap(this::knownAtOnce).isPresent();
     }
 
     /** Empty for a JWT that only its issuer can verify. */
-    private Optional<Proofs> bearingAtOnce(String secret) {
+    private Optional<Proofs> bearingAtOnce(String secret, Function<TokenHash, Optional<Claims>> remembered) {
         var hash = TokenHash.shown(secret);
         return isJwt(secret, hash)
-                ? verified.find(hash, Instant.now()).map(claims -> bearingJwt(hash, secret, claims))
+                ? remembered.apply(hash).map(claims -> bearingJwt(hash, secret, claims))
                 : Optional.of(bearingToken(hash));
     }
 
@@ -152,8 +158,8 @@ final class CallerAuthentication implements AuthenticationManager {
     /** A token whose hash is in the callers file needs no issuer, whatever its form. */
     private boolean isJwt(String secret, TokenHash hash) {
         return StringUtils.countOccurrencesOf(secret, ".") == 2
-                && !(file.callers().authenticate(bearingToken(hash).credentials(), Instant.now())
-                        instanceof CallerLookup.Known);
+                && file.callers().authenticate(bearingToken(hash).credentials(), Instant.now())
+                        instanceof CallerLookup.Unknown;
     }
 
     private static Proofs bearingToken(TokenHash hash) {

@@ -5,6 +5,7 @@ import dev.synod.service.InvalidRequestException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tomcat.util.net.SSLSupport;
@@ -57,7 +58,8 @@ public final class DirectAuthorization implements DirectFilter {
     /** Whether a request comes from a known caller. It never blocks, and does not change the request. */
     public boolean isKnown(HttpServletRequest request) {
         try {
-            return authenticate(request).isPresent();
+            var token = tokens.resolve(request);
+            return token == null ? authenticate(request).isPresent() : callers.isKnown(token, Instant.now());
         } catch (AuthenticationException refused) {
             return false;
         }

@@ -30,6 +30,9 @@ final class VerifiedJwts {
     /** How long the caller of a known JWT waits for the issuer. Keep-alives have little more time. */
     private static final Duration ISSUER_TIME = Duration.ofMillis(500);
 
+    /** A request that lasts tests its JWT about once a second. After this time, it has missed some tests. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
     static final int MOST = 4_096;
 
     /** How many requests with unknown JWTs may wait for the issuer. They take the places of other callers. */
@@ -99,8 +102,9 @@ final class VerifiedJwts {
     }
 
     /**
-     * Returns whether a verified JWT still counts at some time, for one request that lasts. That test never blocks: it
-     * begins to {@link #verify} the JWT again, and a later test has the result.
+     * Returns whether a verified JWT still counts at some time, for one request that lasts. That test only begins to
+     * {@link #verify} the JWT again, and a later test has the result. But the first test, and one after a pause, wait
+     * for it: a stream makes no test while its client is slow.
      */
     Predicate<Instant> watch(TokenHash hash, Supplier<Optional<Claims>> issuer) {
         return new Watch(hash, issuer)::counts;
@@ -110,6 +114,7 @@ final class VerifiedJwts {
         private final TokenHash hash;
         private final Supplier<Optional<Claims>> issuer;
         private CompletableFuture<Boolean> check = CompletableFuture.completedFuture(true);
+        private Instant testedAt = Instant.MIN;
 
         /** Kept here too, since other JWTs may replace it while the issuer cannot say. */
         private Optional<Verified> last;
@@ -129,7 +134,9 @@ final class VerifiedJwts {
                 check = CompletableFuture.supplyAsync(() -> verify(hash, now, issuer), Thread::startVirtualThread)
                         .handle((claims, unavailable) -> unavailable == null ? claims.isPresent() : countsInOutage);
             }
-            return check.getNow(true);
+            boolean hasPaused = !isWithin(PAUSE, testedAt, now);
+            testedAt = now;
+            return hasPaused ? check.join() : check.getNow(true);
         }
     }
 
@@ -163,6 +170,11 @@ final class VerifiedJwts {
     /** Empty unless the JWT with this hash was verified lately, and has not expired. Never blocks. */
     Optional<Claims> find(TokenHash hash, Instant now) {
         return find(hash, now, KEPT_FOR).map(token -> token.claims);
+    }
+
+    /** The same, also if its next check is due. That is not enough to authenticate a request. */
+    Optional<Claims> findLast(TokenHash hash, Instant now) {
+        return find(hash, now, KEPT_IN_OUTAGE).map(token -> token.claims);
     }
 
     private Optional<Verified> find(TokenHash hash, Instant now, Duration age) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.CredentialsExpiredException;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
@@ -36,6 +37,7 @@ import org.springframework.security.oauth2.server.resource.authentication.Bearer
 class CallerAuthenticationTest {
 
     private static final String DOTTED = "a.static.token";
+    private static final String EXPIRED = "an.old.token";
 
     private final AtomicBoolean isWithdrawn = new AtomicBoolean();
     private final AtomicInteger checks = new AtomicInteger();
@@ -49,7 +51,8 @@ class CallerAuthenticationTest {
                 callers:
                   - {name: shop, subject: shop, rights: ['*:read:*']}
                   - {name: web, token: '%s', rights: ['*:read:*']}
-                """.formatted(TokenHash.shown(DOTTED));
+                  - {name: old, token: '%s', expires: '2020-01-01T00:00:00Z', rights: ['*:read:*']}
+                """.formatted(TokenHash.shown(DOTTED), TokenHash.shown(EXPIRED));
         file = CallersFile.open(Files.writeString(directory.resolve("callers.yaml"), callers));
         authentication =
                 new CallerAuthentication(file, Optional.of(this::decode), new CallerCertificates(Optional.empty()));
@@ -67,7 +70,7 @@ class CallerAuthenticationTest {
         file.close();
     }
 
-    /** A token's last part is its subject. It has just expired, but the allowed clock skew is not over. */
+    /** A token's last part is its subject. Most have just expired, but the allowed clock skew is not over. */
     private Jwt decode(String token) {
         checks.incrementAndGet();
         if (isWithdrawn.get()) {
@@ -80,7 +83,7 @@ class CallerAuthenticationTest {
         return Jwt.withTokenValue(token)
                 .header("alg", "RS256")
                 .subject(token.substring(token.lastIndexOf('.') + 1))
-                .expiresAt(Instant.now().minusSeconds(1))
+                .expiresAt(Instant.now().plusSeconds(token.startsWith("lasting.") ? 3_600 : -1))
                 .build();
     }
 
@@ -99,6 +102,18 @@ class CallerAuthenticationTest {
         isWithdrawn.set(true);
 
         Eventually.await("a refusal", () -> permission.refusal().isPresent());
+    }
+
+    /** Without a place, a request is refused before its JWT can be verified again. */
+    @Test
+    void aJwtKeepsItsRightToReservedPlacesWhenItsNextCheckIsDue() {
+        var token = "lasting.b.shop";
+        assertThat(authentication.isKnown(token, Instant.now())).as("before it is verified").isFalse();
+        authenticate(token);
+
+        assertThat(authentication.isKnown(token, Instant.now().plusSeconds(31))).isTrue();
+        assertThat(authentication.isKnown(token, Instant.now().plusSeconds(901))).isFalse();
+        assertThat(authentication.isKnown(DOTTED, Instant.now())).isTrue();
     }
 
     @Test
@@ -125,6 +140,7 @@ class CallerAuthenticationTest {
         assertThat(authenticate(DOTTED).getPrincipal())
                 .isInstanceOfSatisfying(Caller.class, caller -> assertThat(caller.name()).isEqualTo("web"));
         assertThat(authentication.authenticateAtOnce(DOTTED)).isPresent();
+        assertThatThrownBy(() -> authenticate(EXPIRED)).isInstanceOf(CredentialsExpiredException.class);
         assertThat(checks).hasValue(0);
         assertThat(log.list).isEmpty();
     }

@@ -96,10 +96,25 @@ class VerifiedJwtsTest {
         var verdict = new CompletableFuture<Optional<Claims>>();
         var isValid = verified.watch(hash, verdict::join);
 
+        assertThat(isValid.test(NOW.plusSeconds(29))).isTrue();
         assertThat(isValid.test(NOW.plusSeconds(31))).as("while the issuer is asked").isTrue();
         verdict.complete(Optional.empty());
 
         Eventually.await("the refusal", () -> !isValid.test(NOW.plusSeconds(32)));
+    }
+
+    /** A stream makes no test while it writes, and its client decides how long that takes. */
+    @Test
+    void aTestAfterAPauseWaitsForTheIssuer() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var tester = Thread.currentThread();
+        var isValid = verified.watch(hash, () -> {
+            Eventually.await("the test waits", () -> tester.getState() == Thread.State.WAITING);
+            return Optional.empty();
+        });
+        assertThat(isValid.test(NOW.plusSeconds(1))).isTrue();
+
+        assertThat(isValid.test(NOW.plusSeconds(1_000))).isFalse();
     }
 
     @Test
