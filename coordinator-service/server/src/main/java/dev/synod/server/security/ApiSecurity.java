@@ -153,7 +153,7 @@ class ApiSecurity {
     /** Answers a request that is not authenticated with a problem that says how to authenticate. */
     static final class UnauthenticatedEntryPoint implements AuthenticationEntryPoint {
 
-        private static final String SCHEME = "Bearer realm=\"synod\"";
+        private static final String INVALID_TOKEN = ProblemResponses.CHALLENGE + ", error=\"invalid_token\"";
 
         private final JsonMapper mapper;
 
@@ -191,7 +191,9 @@ class ApiSecurity {
         }
 
         private void refuse(String detail, boolean isInvalid, HttpServletResponse response) throws IOException {
-            response.setHeader(HttpHeaders.WWW_AUTHENTICATE, isInvalid ? SCHEME + ", error=\"invalid_token\"" : SCHEME);
+            if (isInvalid) {
+                response.setHeader(HttpHeaders.WWW_AUTHENTICATE, INVALID_TOKEN);
+            }
             ProblemResponses.write(Problem.of(ProblemType.UNAUTHENTICATED, detail, Map.of()), mapper, response);
         }
     }

@@ -76,6 +76,7 @@ class ReplyWriterTest {
         request.setAttribute(WaitingRequests.REFUSAL, Problem.of(ProblemType.UNAUTHENTICATED, "too late", Map.of()));
         var response = new MockHttpServletResponse();
         writer.write(result, 200, request, response);
+        assertThat(response.containsHeader("WWW-Authenticate")).isEqualTo(response.getStatus() == 401);
         return response.getStatus();
     }
 
