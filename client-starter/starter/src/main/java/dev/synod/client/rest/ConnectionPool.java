@@ -67,11 +67,23 @@ final class ConnectionPool {
         closeIdleSince(System.nanoTime());
     }
 
+    /**
+     * Closes the connections to this address that were idle while a request got no answer for so long. Their peer may
+     * have vanished too, as a machine behind a load balancer does. Each would then cost another request its time.
+     */
+    synchronized void timedOut(URI address, Duration after) {
+        closeIdleSince(System.nanoTime() - after.toNanos(), idleAt(address));
+    }
+
     private void closeIdleSince(long latest) {
-        for (var of : idle.values()) {
-            while (!of.isEmpty() && of.getLast().since() - latest <= 0) {
-                of.removeLast().connection().close();
-            }
+        for (var connections : idle.values()) {
+            closeIdleSince(latest, connections);
+        }
+    }
+
+    private static void closeIdleSince(long latest, ArrayDeque<Pooled> connections) {
+        while (!connections.isEmpty() && connections.getLast().since() - latest <= 0) {
+            connections.removeLast().connection().close();
         }
     }
 }

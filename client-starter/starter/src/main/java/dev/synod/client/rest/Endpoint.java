@@ -175,8 +175,11 @@ final class Endpoint {
     }
 
     private void noteTimeout(IOException failure, ApiRequest request) {
-        if (failure instanceof SocketTimeoutException && !request.mayWait()) {
-            isStalled = true;
+        if (failure instanceof SocketTimeoutException) {
+            connections.timedOut(address, request.timeout().plus(request.waitAtMost()));
+            if (!request.mayWait()) {
+                isStalled = true;
+            }
         }
     }
 

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -71,6 +73,7 @@ class LockWaitsTest {
         private final BlockingQueue<Duration> waits = new LinkedBlockingQueue<>();
         private final AtomicInteger toCut = new AtomicInteger();
         private final AtomicInteger answered = new AtomicInteger();
+        private final Set<InetSocketAddress> vanished = ConcurrentHashMap.newKeySet();
         private volatile boolean isFrozen;
 
         Coordinator() throws IOException {
@@ -88,7 +91,7 @@ class LockWaitsTest {
             } else if (wait.find()) {
                 waits.add(DurationText.parse(wait.group(1)));
                 waiting.add(exchange);
-            } else if (!isFrozen) {
+            } else if (!isFrozen && !vanished.contains(exchange.getRemoteAddress())) {
                 answered.incrementAndGet();
                 answer(exchange, SESSION);
             } else {
@@ -329,5 +332,25 @@ class LockWaitsTest {
         answer(unanswered, SESSION);
 
         assertThat(slow.get().id()).isEqualTo("p@7");
+    }
+
+    /** A machine behind a load balancer is lost, and closes nothing. */
+    @Test
+    void afterATimeoutNoOtherOldConnectionIsTried() throws Exception {
+        var only = new Coordinator();
+        var client = client(only);
+        var holds = Stream.generate(() -> acquireInBackground(client)).limit(MANY).toList();
+        var burst = new ArrayList<HttpExchange>();
+        while (burst.size() < MANY) {
+            burst.add(only.waiting.take());
+        }
+        for (var request : burst) {
+            only.vanished.add(request.getRemoteAddress());
+            answer(request, HELD);
+        }
+        assertThat(holds).allSatisfy(hold -> assertThat(hold).succeedsWithin(Duration.ofSeconds(10)));
+        assertThatThrownBy(() -> client.keepAlive("p@7")).isInstanceOf(SynodException.UnknownOutcome.class);
+
+        assertThat(client.keepAlive("p@7").id()).isEqualTo("p@7");
     }
 }
