@@ -27,4 +27,19 @@ class BenchFailoverTest {
             ending.close();
         }
     }
+
+    @Test
+    void anotherInstanceCleansUpIfTheFirstHasNoQuorum() {
+        try (var cutOff = new FakeInstance(); var other = new FakeInstance()) {
+            var refusal = "503 {\"type\":\"urn:synod:error:no-quorum\"}";
+            cutOff.answers("POST ", "{\"id\":\"bench@7\"}").answers("DELETE ", refusal);
+            other.answers("POST ", "{\"id\":\"bench@7\"}").answers("DELETE ", "{}");
+
+            var run = other.run(
+                    "bench", "writes", "--clients=1", "--for=100ms", "--warm-up=0s", "--url=" + cutOff.url());
+
+            assertThat(other.requests()).anyMatch(request -> request.startsWith("DELETE /v1/topics/bench-"));
+            assertThat(run.said()).doesNotContain("is left");
+        }
+    }
 }

@@ -112,7 +112,7 @@ final class BenchClients {
         return paths.stream().flatMap(path -> delete(path, answering).stream()).findFirst();
     }
 
-    /** Asks the first instance that answers, and forgets the others. Returns why the thing is not deleted. */
+    /** Asks the first instance that serves, and forgets those before. Returns why the thing is not deleted. */
     private static Optional<String> delete(String path, List<InstanceClient> answering) {
         var obstacle = Optional.<String>empty();
         while (!answering.isEmpty()) {
@@ -120,11 +120,14 @@ final class BenchClients {
                 answering.getFirst().delete(path, WITHIN).orRefuse();
                 return Optional.empty();
             } catch (HttpReply.RefusedException refused) {
-                return Optional.of(String.valueOf(refused.getMessage()));
+                obstacle = Optional.of(String.valueOf(refused.getMessage()));
+                if (refused.status() < 500) {
+                    break;
+                }
             } catch (IOException unanswered) {
                 obstacle = Optional.of(String.valueOf(unanswered.getMessage()));
-                answering.removeFirst();
             }
+            answering.removeFirst();
         }
         return obstacle;
     }

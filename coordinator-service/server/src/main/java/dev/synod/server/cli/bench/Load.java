@@ -67,12 +67,11 @@ final class Load {
     /** Sends each request as soon as the last one is answered. So it finds how many requests a second are possible. */
     Measurement closedLoop(Request request) {
         var measured = new Measurement();
-        long begun = time.nanos();
         // On a busy machine, a short measurement may be over before this thread has begun.
         for (boolean isDue = end != begin; isDue; isDue = time.nanos() - end < 0) {
             send(request, time.nanos(), measured);
         }
-        return measured.during(time.nanos() - begun);
+        return measured.during(time.nanos() - begin); // the rates of all clients are added, also of late ones
     }
 
     /**

@@ -104,6 +104,9 @@ class LoadTest {
         var load = new Load(LASTS, time);
         time.nanos += 2 * LASTS.toNanos();
 
-        assertThat(load.closedLoop(this::pauseOnce).succeeded()).isOne();
+        var late = load.closedLoop(this::pauseOnce);
+
+        assertThat(late.succeeded()).isOne();
+        assertThat(late.perSecond()).as("added to that of the others").isCloseTo(0.05, withinPercentage(1));
     }
 }
