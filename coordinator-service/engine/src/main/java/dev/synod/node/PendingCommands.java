@@ -69,6 +69,7 @@ final class PendingCommands {
         private final long arrivedAt;
         private Optional<Ballot> sentIn = Optional.empty();
         private long sentAt;
+        private boolean wasSentInEarlierBallot;
 
         /** In the queue of unsent commands. */
         private long place;
@@ -200,6 +201,7 @@ final class PendingCommands {
         failAll(request -> request.validity == Validity.IN_THIS_PRESIDENCY, new Answer.NoQuorum<>());
         pending.values().stream().filter(request -> request.sentIn.isPresent()).forEach(request -> {
             request.sentIn = Optional.empty();
+            request.wasSentInEarlierBallot = true;
             request.place = unsent.add(request, request.command.size());
         });
     }
@@ -338,12 +340,18 @@ final class PendingCommands {
         given.forEach(request -> request.answer.complete(answer));
     }
 
-    /** Answers commands that the president has refused. */
+    /**
+     * Answers commands that a president has refused. The refusal does not name its ballot. So if a command has gone to
+     * another presidency since, that one may still propose it.
+     */
     void overloaded(PeerMessage.Overloaded refused) {
         if (refused.life() == life) {
             refused.numbers().stream()
                     .flatMap(number -> Optional.ofNullable(remove(number)).stream())
-                    .forEach(request -> request.answer.complete(new Answer.Overloaded<>()));
+                    .forEach(request -> request.answer.complete(
+                            request.wasSentInEarlierBallot && request.sentIn.isPresent()
+                                    ? new Answer.Unknown<>()
+                                    : new Answer.Overloaded<>()));
         }
     }
 

@@ -102,4 +102,23 @@ class PendingCommandsTest {
 
         assertThat(pendingCommands.hasUnsent(Admitted.ALL)).isFalse();
     }
+
+    /** A refusal does not name its ballot. It may be from the former president, while the new one proposes. */
+    @Test
+    void aRefusalMeansNoEffectOnlyIfNoOtherPresidentMayHaveTheCommand() {
+        begin(0, Validity.FOR_A_CLIENT);
+        begin(1, Validity.FOR_A_CLIENT);
+        pendingCommands.presidencyOpened(FIRST);
+        assertThat(pendingCommands.takeUnsent(2, Admitted.ALL, 0)).hasSize(2);
+        begin(2, Validity.FOR_A_CLIENT);
+        pendingCommands.presidencyOpened(SECOND);
+        assertThat(pendingCommands.takeUnsent(2, Admitted.ALL, 0).stream().map(PendingCommands.Numbered::number))
+                .containsExactlyInAnyOrder(0L, 2L);
+
+        pendingCommands.overloaded(new PeerMessage.Overloaded(1, List.of(0L, 1L, 2L)));
+
+        assertThat(answers.get(0).join()).as("sent to both").isInstanceOf(Answer.Unknown.class);
+        assertThat(answers.get(1).join()).as("sent to the first").isInstanceOf(Answer.Overloaded.class);
+        assertThat(answers.get(2).join()).as("sent to the second").isInstanceOf(Answer.Overloaded.class);
+    }
 }
