@@ -23,6 +23,8 @@ final class Mailbox {
     @FunctionalInterface
     interface RequestRefusal extends Runnable {}
 
+    private static final Input END_OF_TURN = new Input(() -> {}, () -> {});
+
     private final int bound;
     private final ConcurrentLinkedQueue<Input> inputs = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
@@ -105,13 +107,17 @@ final class Mailbox {
         return waiting.get();
     }
 
-    /** Runs the inputs that are in the mailbox now. Inputs that come in the meantime wait for the next turn. */
-    void drain() {
-        for (int left = waiting.get(); left > 0; left--) {
-            var input = inputs.poll();
-            if (input == null) {
-                return; // the input is counted but not in the queue yet: the next turn gets it
-            }
+    /**
+     * Runs the inputs that are in the mailbox now. Inputs that come in the meantime wait for the next turn.
+     *
+     * @param first runs before them, and reads the time of the turn. No input is newer than that, however long this
+     *     thread pauses. Otherwise a session's time could start before its client has sent the keep-alive
+     */
+    @SuppressWarnings("ReferenceEquality") // a sentinel
+    void drain(Runnable first) {
+        inputs.add(END_OF_TURN);
+        first.run();
+        for (var input = inputs.poll(); input != null && input != END_OF_TURN; input = inputs.poll()) {
             waiting.decrementAndGet();
             input.work().run();
         }

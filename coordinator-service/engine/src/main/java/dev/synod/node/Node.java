@@ -101,8 +101,7 @@ public final class Node implements Coordinator, Transport.Inbox {
         try {
             failure.run();
             isWhole = false;
-            core.beginTurn();
-            mailbox.drain();
+            mailbox.drain(core::beginTurn);
             long ended = core.endTurn();
             isQuick = core.counters().longestSync().number() <= QUICK
                     && core.clients().commandBytes() <= FEW_BYTES;
