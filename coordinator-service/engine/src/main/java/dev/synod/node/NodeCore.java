@@ -457,6 +457,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
 
     /** Ends all pending requests as if their time limits were over, because no more turns will come. */
     void failPendingRequests() {
+        transfer.failed(); // its time limit would open a ballot, but the journal may have failed
         timeouts.runAll();
         maintenance.failSnapshotRequests();
     }

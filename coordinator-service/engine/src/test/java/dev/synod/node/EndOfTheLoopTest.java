@@ -1,7 +1,9 @@
 package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.coordination.Command;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.Message;
@@ -9,6 +11,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,22 @@ class EndOfTheLoopTest {
         }
 
         assertThat(hasEnded.getNow(true)).as("the loop has ended while this thread was within a turn").isFalse();
+    }
+
+    @Test
+    void itAnswersAllRequestsAlsoIfTheDiskBreaksDuringAHandOver() {
+        var table = new Table(3);
+        var session = table.openSession();
+        var president = table.president();
+        var closed = president.submit(new Command.CloseSession(session), Duration.ofSeconds(5));
+        var handedOver = president.handOver(Optional.empty(), Duration.ofSeconds(1));
+        table.journal(president.status().self()).breakDisk();
+        assertThatThrownBy(president::turn).hasMessage("the disk is broken");
+
+        president.end();
+
+        assertThat(handedOver).isCompletedWithValue(false);
+        assertThat(closed).isCompleted();
     }
 
     private static boolean endsSoon(Thread closing) {

@@ -21,6 +21,8 @@ public final class ReplayableJournal implements Journal {
     private final List<Persist> written = new ArrayList<>();
     private int unsynced;
     private boolean isFull;
+    private boolean isBroken;
+    private boolean hasFailed;
     private boolean compacts = true;
     private boolean isPersistent = true;
     private Optional<Executor> thread = Optional.empty();
@@ -72,6 +74,11 @@ public final class ReplayableJournal implements Journal {
         isFull = full;
     }
 
+    /** The next sync fails. After that it takes no records, as a journal in files does. */
+    void breakDisk() {
+        isBroken = true;
+    }
+
     void setRoomForSnapshots(int bytes) {
         roomForSnapshots = bytes;
     }
@@ -118,12 +125,19 @@ public final class ReplayableJournal implements Journal {
 
     @Override
     public void append(Persist record) {
+        if (hasFailed) {
+            throw new IllegalStateException("the journal failed before");
+        }
         written.add(record);
         unsynced++;
     }
 
     @Override
     public boolean sync() {
+        if (isBroken) {
+            hasFailed = true;
+            throw new IllegalStateException("the disk is broken");
+        }
         if (isFull) {
             return false;
         }
