@@ -75,7 +75,7 @@ final class Expirations {
         }
     }
 
-    private record Due(long deadline, Expiring expiring) {}
+    private record Due(long deadline, Expiring expiring, Running run) {}
 
     /** No hash table: clients can give all their names one hash code. */
     private final SortedMap<Expiring, Running> running = new TreeMap<>();
@@ -212,12 +212,17 @@ final class Expirations {
     private void count(Expiring expiring, Running run, long now) {
         run.ending = false;
         run.deadline = now - stalled + rest(expiring, run);
-        queue.add(new Due(run.deadline, expiring));
+        queue.add(new Due(run.deadline, expiring, run));
         if (queue.size() >= tidyAt) {
             // Most sessions end long before their deadline. Without this, their deadlines would stay in the queue.
-            queue.removeIf(due -> !running.containsKey(due.expiring()));
+            queue.removeIf(this::isObsolete);
             tidyAt = Math.max(FEW, 2 * queue.size());
         }
+    }
+
+    /** Whether it has ended or begun anew since. */
+    private boolean isObsolete(Due due) {
+        return !due.run().equals(running.get(due.expiring()));
     }
 
     private long rest(Expiring expiring, Running run) {
@@ -284,12 +289,12 @@ final class Expirations {
         long counted = now - stalled;
         while (!recorded && !queue.isEmpty() && queue.element().deadline() - counted <= 0) {
             var due = queue.remove();
-            var run = running.get(due.expiring());
-            if (run == null || run.ending || due.deadline() - run.deadline > 0) {
-                continue; // ended, about to end, or restarted in the meantime
+            var run = due.run();
+            if (isObsolete(due) || run.ending) {
+                continue;
             }
             if (run.deadline - counted > 0) {
-                queue.add(new Due(run.deadline, due.expiring())); // renewed in the meantime
+                queue.add(new Due(run.deadline, due.expiring(), run)); // renewed in the meantime
             } else {
                 run.ending = true;
                 return Optional.of(Map.entry(due.expiring(), run.end));
@@ -304,7 +309,7 @@ final class Expirations {
         if (counting && run != null && run.ending) {
             run.ending = false;
             run.deadline = now - stalled + nanos;
-            queue.add(new Due(run.deadline, expiring));
+            queue.add(new Due(run.deadline, expiring, run));
         }
     }
 }

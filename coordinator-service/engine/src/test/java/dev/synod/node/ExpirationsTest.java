@@ -3,6 +3,9 @@ package dev.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.StateChange;
+import dev.synod.coordination.name.AttemptId;
+import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
@@ -40,6 +43,21 @@ class ExpirationsTest {
         assertThat(Stream.generate(() -> expirations.takeExpired(late)).takeWhile(Optional::isPresent))
                 .as("those that live on are ended in time")
                 .hasSize(100);
+    }
+
+    @Test
+    void aHoldThatAsksAgainAndAgainHasFewDeadlines() {
+        expirations.start(0);
+        long now = 0;
+        for (int i = 1; i <= 50_000; i++) {
+            now += TTL.toNanos() / 3_000;
+            expirations.onChange(
+                    new StateChange.HoldWaits(new LockName("ledger"), new HoldName("h"), new AttemptId(i), TTL), now);
+            assertThat(expirations.takeExpired(now)).isEmpty();
+        }
+
+        assertThat(expirations.deadlines()).isLessThan(2_000);
+        assertThat(expirations.takeExpired(now + TTL.plusSeconds(1).toNanos())).isPresent();
     }
 
     /** The ages count only for the presidency that opens next. A snapshot brought this node past that opening. */
