@@ -230,7 +230,7 @@ final class ClusterMaintenance {
         });
     }
 
-    private Answer<AdminDecision> done(AdminDecision decision) {
+    private Answer.Done<AdminDecision> done(AdminDecision decision) {
         return new Answer.Done<>(decision, new Position(consensus.delivery().last().number()));
     }
 

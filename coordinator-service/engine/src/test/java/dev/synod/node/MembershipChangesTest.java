@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
 import dev.synod.paxos.Founders;
+import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.VoterSet;
 import java.time.Duration;
@@ -25,6 +26,44 @@ class MembershipChangesTest {
 
         assertThat(table.wait(answer)).isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
                 .isInstanceOf(AdminDecision.Declined.class));
+    }
+
+    /** The follower asks again, and the president finds the change of the first request in progress. */
+    @Test
+    void aChangeWhoseAnswerIsLostIsNotDeclined() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var others = table.others(president);
+        var leaving = others.getLast().status().self();
+        table.lose(message -> isVote(message) || message instanceof PeerMessage.AdminAnswer);
+
+        var answer = others.getFirst().administer(new AdminRequest.Remove(leaving), WITHIN);
+        table.advance(Duration.ofMillis(100));
+        table.lose(MembershipChangesTest::isVote);
+        table.advance(Duration.ofMillis(150));
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(2));
+
+        assertThat(president.status().membership().configuration().isMember(leaving)).isFalse();
+        assertThat(table.wait(answer).toString()).doesNotContain("Declined");
+    }
+
+    private static boolean isVote(PeerMessage message) {
+        return message instanceof PeerMessage.Consensus(Message.Accepted vote);
+    }
+
+    /** The follower has asked twice before the first answer comes. */
+    @Test
+    void aSlowLinkStillBringsTheReason() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        var follower = table.others(table.president()).getFirst();
+        table.delay(Duration.ofMillis(140));
+
+        var answer = follower.administer(new AdminRequest.Add(new NodeId(4), Founders.address(new NodeId(2))), WITHIN);
+
+        assertThat(table.wait(answer).toString()).contains("node 2 runs at node-2");
     }
 
     /** It once became a voter that nobody could connect to. */
