@@ -219,6 +219,9 @@ final class LockAcquisition<T> {
         }
         var seen = done.value().getKey();
         boolean isHeld = seen.hold().isPresent() && seen.isSettled();
+        if (isHeld && hasOwnSession()) {
+            return renewed(session);
+        }
         // A session that only this request knows ends when the hold leaves the queue.
         boolean lostSession = seen.sessionEnded().isPresent() && !(terms.session().owner() instanceof Owner.OwnSession);
         if (!leaves || isHeld || lostSession) {

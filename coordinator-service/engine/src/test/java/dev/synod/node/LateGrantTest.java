@@ -53,6 +53,31 @@ class LateGrantTest {
         assertThat(late).isNotInstanceOf(Result.Ok.class);
     }
 
+    @Test
+    void norIfTheNodeHearsOfItJustAfterTheWait() {
+        table.advance(Duration.ofSeconds(2));
+        var behind = table.others(table.president()).getFirst();
+        acquire(table.president(), "a", Optional.empty(), () -> {});
+        var keepsItsPlace = new HoldRequest(
+                Optional.empty(), Optional.of("2s"), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.of("500ms"), Optional.of(true));
+        var waiter = new TableWaiter(table, () -> {}, () -> {
+            new LockService(new NodeClient(table.president()))
+                    .release("ledger", "a", Optional.empty(), request(() -> {}))
+                    .await();
+            table.advance(Duration.ofMillis(200));
+            table.others(behind).forEach(node -> table.cut(node.status().self(), behind.status().self()));
+            table.advance(Duration.ofSeconds(10));
+            assertThat(acquire(table.president(), "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+        });
+
+        var late = new LockService(new NodeClient(behind))
+                .acquire("ledger", "b", keepsItsPlace, new RequestContext(CausalContext.EMPTY, waiter))
+                .await();
+
+        assertThat(late).isNotInstanceOf(Result.Ok.class);
+    }
+
     private Result<?> acquire(Node node, String hold, Optional<String> wait, Runnable meanwhile) {
         var body = new HoldRequest(
                 Optional.empty(), Optional.of(hold.equals("b") ? "2s" : "1h"), Optional.empty(), Optional.empty(),

@@ -8,12 +8,19 @@ final class TableWaiter implements RequestWaiter {
 
     private final Table table;
     private final Runnable meanwhile;
+    private final Runnable afterwards;
     private boolean hasWaited;
 
     /** @param meanwhile happens once, when a request first waits for a change */
     TableWaiter(Table table, Runnable meanwhile) {
+        this(table, meanwhile, () -> {});
+    }
+
+    /** @param afterwards happens after each wait for a change, before the request goes on */
+    TableWaiter(Table table, Runnable meanwhile, Runnable afterwards) {
         this.table = table;
         this.meanwhile = meanwhile;
+        this.afterwards = afterwards;
     }
 
     @Override
@@ -42,6 +49,8 @@ final class TableWaiter implements RequestWaiter {
             hasWaited = true;
             meanwhile.run();
         }
-        return new Waited.Answered<>(table.wait(change));
+        var answer = table.wait(change);
+        afterwards.run();
+        return new Waited.Answered<>(answer);
     }
 }
