@@ -165,6 +165,15 @@ class ClusterTest {
                 .isEqualTo("Node 3 runs an older release.");
     }
 
+    /** The president has proposed it, and lost its quorum. */
+    @Test
+    void anUpgradeThatIsNotChosenHasAnUnknownOutcome() {
+        coordinator.stands(standing(Role.FOLLOWING, Optional.of(2)));
+        coordinator.rules(done(new AdminDecision.Accepted(FOUNDERS.level() + 1, new TreeSet<>())));
+
+        http.post("/v1/cluster/upgrade", "{}").is(ProblemType.UNKNOWN_OUTCOME);
+    }
+
     private static Answer<AdminDecision> done(AdminDecision decision) {
         return new Answer.Done<>(decision, new Position(10_000));
     }

@@ -85,6 +85,15 @@ class MembersTest {
         assertThat(accepted.json().path("members")).hasSize(4);
     }
 
+    /** The president has proposed it, and lost its quorum. */
+    @Test
+    void anAdditionThatIsNotChosenHasAnUnknownOutcome() {
+        coordinator.stands(standing(FOUNDERS, FOUNDERS));
+        coordinator.rules(done(new AdminDecision.Accepted()));
+
+        http.post("/v1/cluster/members", "{\"id\":4,\"address\":\"host-4:7172\"}").is(ProblemType.UNKNOWN_OUTCOME);
+    }
+
     @Test
     void anAdditionMustNameWhoAndWhere() {
         http.post("/v1/cluster/members", "{\"address\":\"host-4:7172\"}").isInvalid("id");

@@ -29,11 +29,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class UpgradeController {
 
     private final Coordinator coordinator;
+    private final NodeClient node;
     private final RequestContexts contexts;
     private final AdminRequests admin;
 
     UpgradeController(Coordinator coordinator, NodeClient node, RequestContexts contexts) {
         this.coordinator = coordinator;
+        this.node = node;
         this.contexts = contexts;
         admin = new AdminRequests(coordinator, node);
     }
@@ -51,7 +53,9 @@ class UpgradeController {
         reason.check(validation);
         validation.check();
         return admin.ask(new AdminRequest.Upgrade(), reason, contexts.of(request), accepted -> {
-            admin.await(status -> status.membership().configuration().level() >= accepted.level());
+            if (!admin.await(status -> status.membership().configuration().level() >= accepted.level())) {
+                return node.unknownOutcome(); // it was proposed, but may never be chosen
+            }
             var leftBehind = accepted.leftBehind().stream().map(NodeId::number).toList();
             return new Result.Ok<>(
                     new FinishedUpgrade(accepted.level(), leftBehind),
