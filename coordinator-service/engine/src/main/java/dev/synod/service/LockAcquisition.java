@@ -71,16 +71,22 @@ final class LockAcquisition<T> {
     }
 
     Deferred<Result<T>> acquire(Command command, Duration wait) {
-        long waitEnds = waiter.nanos() + waiter.limit(wait).toNanos();
+        long begun = waiter.nanos();
+        long waitEnds = begun + waiter.limit(wait).toNanos();
         var limit = waiter.limit(wait.plus(NodeClient.REQUEST_TIME));
         return node.submit(terms.session().opening(command), limit, LockAcquisition::isShort, request)
                 .then(answer -> {
                     if (!wait.isZero() && answer instanceof Answer.Done<Outcome> done) {
-                        var waiting = target.in(done.value()).filter(HoldTarget.Found::waits);
+                        var hold = target.in(done.value());
+                        var waiting = hold.filter(HoldTarget.Found::waits);
                         if (waiting.isPresent()) {
                             isNewSession = waiting.get().session().opened().equals(done.position());
                             return waitInQueue(waiting.get().session(), waitEnds)
                                     .map(result -> result.knowing(request.known()));
+                        }
+                        if (hold.isPresent() && hasOwnSession() && waiter.nanos() - begun > renewalInterval()) {
+                            // The client cannot tell this from a wait, after which it has a whole TTL.
+                            return Deferred.blocking(() -> renewed(hold.get().session()).knowing(request.known()));
                         }
                     }
                     return new Deferred.Ready<>(result(answer));
@@ -147,7 +153,7 @@ final class LockAcquisition<T> {
         return node.await(
                 target.key(),
                 state -> Optional.of(look(state, session)).filter(Seen::isSettled),
-                untilRenewal(Math.max(1, waitEnds - waiter.nanos())));
+                Duration.ofNanos(Math.clamp(waitEnds - waiter.nanos(), 1, renewalInterval())));
     }
 
     private Result<T> awaitChanges(
@@ -181,11 +187,11 @@ final class LockAcquisition<T> {
                 : node.unknownOutcome();
     }
 
-    private Duration untilRenewal(long left) {
-        long renewal = terms.session().owner() instanceof Owner.OwnSession own
+    /** In nanoseconds; endless unless the hold has its own session. */
+    private long renewalInterval() {
+        return terms.session().owner() instanceof Owner.OwnSession own
                 ? own.ttl().dividedBy(RENEWALS_PER_TTL).toNanos()
                 : Long.MAX_VALUE;
-        return Duration.ofNanos(Math.min(left, renewal));
     }
 
     private Result<T> waitIsOver(SessionId session) {

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
@@ -11,6 +12,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.NodeSettings.Limits;
 import dev.synod.paxos.MessageLimits;
+import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;
@@ -78,11 +80,33 @@ class LateGrantTest {
         assertThat(late).isNotInstanceOf(Result.Ok.class);
     }
 
+    @Test
+    void norIfTheLockWasFree() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var behind = table.others(president).getFirst();
+        var others = table.others(behind);
+        others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
+        var late = begin(behind, "b", Optional.of("60s"), request(() -> {}));
+        table.advance(Duration.ofMillis(100));
+        assertThat(acquire(president, "a", Optional.empty(), () -> {})).isInstanceOf(Result.Failed.class);
+
+        table.advance(Duration.ofSeconds(10));
+        assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+        others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
+
+        assertThat(late.await()).isNotInstanceOf(Result.Ok.class);
+    }
+
     private Result<?> acquire(Node node, String hold, Optional<String> wait, Runnable meanwhile) {
+        return begin(node, hold, wait, request(meanwhile)).await();
+    }
+
+    private Deferred<Result<Hold>> begin(Node node, String hold, Optional<String> wait, RequestContext request) {
         var body = new HoldRequest(
                 Optional.empty(), Optional.of(hold.equals("b") ? "2s" : "1h"), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), wait, Optional.empty());
-        return new LockService(new NodeClient(node)).acquire("ledger", hold, body, request(meanwhile)).await();
+        return new LockService(new NodeClient(node)).acquire("ledger", hold, body, request);
     }
 
     private void publish(SessionId session) {
