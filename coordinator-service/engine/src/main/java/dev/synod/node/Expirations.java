@@ -220,7 +220,7 @@ final class Expirations {
         }
     }
 
-    /** Whether it has ended or begun anew since. */
+    /** Whether it has ended or begun again since. */
     private boolean isObsolete(Due due) {
         return !due.run().equals(running.get(due.expiring()));
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Admin requests of this node's clients that the president has not decided yet. It is safe to send them again.
  *
- * <p>A president decides each copy anew. It may decline one, and carry out an earlier or a later one. So a change
+ * <p>A president decides each copy by itself. It may decline one, and carry out an earlier or a later one. So a change
  * counts as declined only if all its copies are. If an answer is lost, the outcome is unknown.
  */
 final class PendingAdminRequests {

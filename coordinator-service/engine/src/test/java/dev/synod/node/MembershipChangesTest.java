@@ -50,7 +50,7 @@ class MembershipChangesTest {
     }
 
     private static boolean isVote(PeerMessage message) {
-        return message instanceof PeerMessage.Consensus(Message.Accepted vote);
+        return message instanceof PeerMessage.Consensus(Message inner) && inner instanceof Message.Accepted;
     }
 
     /** The follower has asked twice before the first answer comes. */

@@ -71,7 +71,7 @@ final class Load {
         for (boolean isDue = end != begin; isDue; isDue = time.nanos() - end < 0) {
             send(request, time.nanos(), measured);
         }
-        return measured.during(time.nanos() - begin); // the rates of all clients are added, also of late ones
+        return measured.during(time.nanos() - begin); // the rates are added, so a late client counts less
     }
 
     /**
