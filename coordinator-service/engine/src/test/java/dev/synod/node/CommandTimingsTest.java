@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
 import dev.synod.node.metrics.CommandTimings;
-import dev.synod.paxos.Founders;
-import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,11 +18,7 @@ class CommandTimingsTest {
     private long nanos;
     private long wallAhead;
     private final Node node = new Node(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(50), Duration.ofMillis(400)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(50), Duration.ofMillis(400)),
             new NodePorts(
                     new ReplayableJournal(() -> nanos += 5 * MILLISECOND),
                     (to, message) -> {},

@@ -6,10 +6,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.paxos.Founders;
-import dev.synod.paxos.NodeId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,41 +18,19 @@ class PausedTurnTest {
     private static final Duration TTL = Duration.ofSeconds(1);
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
-    private static final class PausingClock implements NodeClock {
-
-        private long nanos = Duration.ofDays(1).toNanos();
-        private Runnable afterNextRead = () -> {};
-
-        @Override
-        public long nanos() {
-            long read = nanos;
-            var once = afterNextRead;
-            afterNextRead = () -> {};
-            once.run();
-            return read;
-        }
-
-        @Override
-        public Instant wall() {
-            return Instant.EPOCH;
-        }
-    }
-
-    private final PausingClock clock = new PausingClock();
+    private long nanos = Duration.ofDays(1).toNanos();
+    private Runnable afterNextRead = () -> {};
+    private final NodeClock clock = new HandClock(this::readThenPause, () -> 0);
     private final Node node = new Node(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(50), Duration.ofMillis(400)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(50), Duration.ofMillis(400)),
             new NodePorts(new ReplayableJournal(), (to, message) -> {}, clock, bound -> 0, Runnable::run));
 
     @Test
     void aKeepAliveThatIsSentMeanwhileGetsTheWholeTimeToLive() {
         var session = openSession();
         var renewed = new CompletableFuture<Answer<Boolean>>();
-        clock.afterNextRead = () -> {
-            clock.nanos += Duration.ofMillis(300).toNanos();
+        afterNextRead = () -> {
+            nanos += Duration.ofMillis(300).toNanos();
             var unused = node.keepAlive(session, state -> true, WITHIN).thenAccept(renewed::complete);
         };
         node.turn();
@@ -66,6 +41,14 @@ class PausedTurnTest {
         assertThat(isOpen(session)).isTrue();
         pass(Duration.ofMillis(10));
         assertThat(isOpen(session)).isFalse();
+    }
+
+    private long readThenPause() {
+        long read = nanos;
+        var once = afterNextRead;
+        afterNextRead = () -> {};
+        once.run();
+        return read;
     }
 
     private SessionId openSession() {
@@ -86,7 +69,7 @@ class PausedTurnTest {
 
     private void pass(Duration time) {
         for (long left = time.toMillis(); left > 0; left--) {
-            clock.nanos += Duration.ofMillis(1).toNanos();
+            nanos += Duration.ofMillis(1).toNanos();
             node.turn();
         }
     }

@@ -9,7 +9,6 @@ import dev.synod.node.PendingCommands.Validity;
 import dev.synod.node.metrics.NodeCounters;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,11 +24,7 @@ class PendingCommandsTest {
     private static final Ballot SECOND = new Ballot(2, new NodeId(2));
 
     private final PendingCommands pendingCommands = new PendingCommands(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(10), Duration.ofMillis(50)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(10), Duration.ofMillis(50)),
             (to, message) -> {},
             new Timeouts(),
             new NodeCounters(),

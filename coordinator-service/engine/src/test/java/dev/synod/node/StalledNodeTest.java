@@ -7,8 +7,6 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
-import dev.synod.paxos.Founders;
-import dev.synod.paxos.NodeId;
 import dev.synod.service.NodeClient;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RequestContext;
@@ -37,11 +35,7 @@ class StalledNodeTest {
     private final AtomicLong now = new AtomicLong();
     private final AtomicReference<Runnable> nextSync = new AtomicReference<>(() -> {});
     private final Node node = new Node(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(100), Duration.ofMillis(400)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(100), Duration.ofMillis(400)),
             new NodePorts(
                     new ReplayableJournal(() -> nextSync.getAndSet(() -> {}).run()),
                     (to, message) -> {},

@@ -8,9 +8,7 @@ import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
 import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.paxos.Founders;
-import dev.synod.paxos.NodeId;
+import dev.synod.node.SingleNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,11 +23,7 @@ class EventRetentionTest {
     private static final TopicTable.Window WANTED = new TopicTable.Window(7, 7_000);
 
     private final Node node = new Node(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(10), Duration.ofMillis(50)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(10), Duration.ofMillis(50)),
             new NodePorts(
                     MemoryJournal.ofSingleNode(),
                     (to, message) -> {},

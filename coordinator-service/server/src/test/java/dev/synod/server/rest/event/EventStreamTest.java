@@ -13,9 +13,7 @@ import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
 import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.paxos.Founders;
-import dev.synod.paxos.NodeId;
+import dev.synod.node.SingleNode;
 import dev.synod.server.rest.event.TopicController.EventStream;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.StreamReplies;
@@ -48,11 +46,7 @@ class EventStreamTest {
 
     private final Semaphore most = new Semaphore(1);
     private final Node node = new Node(
-            NodeSettings.founding(
-                    new NodeId(1),
-                    Founders.addresses(1),
-                    new NodeSettings.Pace(Duration.ofMillis(10), Duration.ofMillis(50)),
-                    NodeSettings.Limits.STANDARD),
+            SingleNode.settings(Duration.ofMillis(10), Duration.ofMillis(50)),
             new NodePorts(
                     MemoryJournal.ofSingleNode(),
                     (to, message) -> {},
