@@ -229,7 +229,7 @@ final class LockAcquisition<T> {
             return renewed(session);
         }
         // A session that only this request knows ends when the hold leaves the queue.
-        boolean lostSession = seen.sessionEnded().isPresent() && !(terms.session().owner() instanceof Owner.OwnSession);
+        boolean lostSession = seen.sessionEnded().isPresent() && !hasOwnSession();
         if (!leaves || isHeld || lostSession) {
             return result(seen, session, done.position());
         }

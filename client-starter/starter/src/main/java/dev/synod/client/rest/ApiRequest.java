@@ -60,6 +60,11 @@ record ApiRequest(
         return !waitAtMost.isZero();
     }
 
+    /** How long one try waits for its answer, with the server's wait. */
+    Duration answerTimeout() {
+        return timeout.plus(waitAtMost);
+    }
+
     boolean isKeepAlive() {
         return path.equals(KEEP_ALIVE);
     }

@@ -176,7 +176,7 @@ final class Endpoint {
 
     private void noteTimeout(IOException failure, ApiRequest request) {
         if (failure instanceof SocketTimeoutException) {
-            connections.timedOut(address, request.timeout().plus(request.waitAtMost()));
+            connections.timedOut(address, request.answerTimeout());
             if (!request.mayWait()) {
                 isStalled = true;
             }
@@ -199,7 +199,7 @@ final class Endpoint {
         unanswered.add(pooled.connection());
         boolean isWhole = false;
         try {
-            var answer = pooled.connection().send(message, request.timeout().plus(request.waitAtMost()), connected);
+            var answer = pooled.connection().send(message, request.answerTimeout(), connected);
             isWhole = true;
             return new HttpAnswer(
                     answer.status(),
