@@ -94,6 +94,15 @@ class MembersTest {
         http.post("/v1/cluster/members", "{\"id\":4,\"address\":\"host-4:7172\"}").is(ProblemType.UNKNOWN_OUTCOME);
     }
 
+    /** The next president has added the same id for another request. */
+    @Test
+    void anAdditionIsNotDoneIfTheMemberHasAnotherAddress() {
+        coordinator.stands(standing(JOINING, FOUNDERS));
+        coordinator.rules(done(new AdminDecision.Accepted()));
+
+        http.post("/v1/cluster/members", "{\"id\":4,\"address\":\"other:7172\"}").is(ProblemType.UNKNOWN_OUTCOME);
+    }
+
     @Test
     void anAdditionMustNameWhoAndWhere() {
         http.post("/v1/cluster/members", "{\"address\":\"host-4:7172\"}").isInvalid("id");

@@ -61,6 +61,11 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
         return configured().containsKey(node);
     }
 
+    boolean isMemberAt(NodeId node, String address) {
+        var member = configured().get(node);
+        return member != null && member.address().equals(address);
+    }
+
     boolean wasMember(NodeId node) {
         return standing.membership().configuration().removed().contains(node);
     }

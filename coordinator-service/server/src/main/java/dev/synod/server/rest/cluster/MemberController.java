@@ -77,7 +77,7 @@ class MemberController {
         NodeId joining = id.orElseThrow();
         var wanted = new AdminRequest.Add(joining, address.orElseThrow());
         return admin.ask(wanted, reason, contexts.of(request), accepted -> {
-            if (!admin.await(status -> view(status).isMember(joining))) {
+            if (!admin.await(status -> view(status).isMemberAt(joining, wanted.address()))) {
                 return node.unknownOutcome(); // it was proposed, but may never be chosen
             }
             var now = coordinator.status();
