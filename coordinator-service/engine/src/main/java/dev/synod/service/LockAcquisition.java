@@ -75,22 +75,31 @@ final class LockAcquisition<T> {
         long waitEnds = begun + waiter.limit(wait).toNanos();
         var limit = waiter.limit(wait.plus(NodeClient.REQUEST_TIME));
         return node.submit(terms.session().opening(command), limit, LockAcquisition::isShort, request)
-                .then(answer -> {
-                    if (!wait.isZero() && answer instanceof Answer.Done<Outcome> done) {
-                        var hold = target.in(done.value());
-                        var waiting = hold.filter(HoldTarget.Found::waits);
-                        if (waiting.isPresent()) {
-                            isNewSession = waiting.get().session().opened().equals(done.position());
-                            return waitInQueue(waiting.get().session(), waitEnds)
-                                    .map(result -> result.knowing(request.known()));
-                        }
-                        if (hold.isPresent() && hasOwnSession() && waiter.nanos() - begun > renewalInterval()) {
-                            // The client cannot tell this from a wait, after which it has a whole TTL.
-                            return Deferred.blocking(() -> renewed(hold.get().session()).knowing(request.known()));
-                        }
-                    }
-                    return new Deferred.Ready<>(result(answer));
-                });
+                .then(answer -> !wait.isZero() && answer instanceof Answer.Done<Outcome> done
+                        ? goOn(done, begun, waitEnds)
+                        : new Deferred.Ready<>(result(answer)));
+    }
+
+    /** Goes on with a request that may wait, after its decree. The times are those of the waiter. */
+    private Deferred<Result<T>> goOn(Answer.Done<Outcome> done, long begun, long waitEnds) {
+        var hold = target.in(done.value());
+        if (hold.isEmpty()) {
+            return new Deferred.Ready<>(result(done));
+        }
+        var session = hold.get().session();
+        isNewSession = session.opened().equals(done.position());
+        boolean isLate = waiter.nanos() - begun > renewalInterval();
+        boolean mayEndSoon = hasOwnSession() && (isLate || !isNewSession);
+        if (hold.get().waits()) {
+            if (mayEndSoon) {
+                node.keepAlive(session);
+            }
+            return waitInQueue(session, waitEnds).map(result -> result.knowing(request.known()));
+        }
+        // The client cannot tell a late answer from a wait. But to repeat a request must not extend its hold.
+        return mayEndSoon
+                ? Deferred.blocking(() -> (isNewSession ? renewed(session) : checked(session)).knowing(request.known()))
+                : new Deferred.Ready<>(result(done));
     }
 
     /** A lock delay needs another question to the node. */
@@ -182,7 +191,16 @@ final class LockAcquisition<T> {
      * when the session was over and others had the lock.
      */
     private Result<T> renewed(SessionId session) {
-        return node.renew(session, state -> look(state, session), request) instanceof Answer.Done<Seen<T>> seen
+        return confirmed(session, node.renew(session, state -> look(state, session), request));
+    }
+
+    /** Answers a hold whose own session is older than this request, and so may have expired since the decree. */
+    private Result<T> checked(SessionId session) {
+        return confirmed(session, node.read(Consistency.LINEARIZABLE, state -> look(state, session), request));
+    }
+
+    private Result<T> confirmed(SessionId session, Answer<Seen<T>> answer) {
+        return answer instanceof Answer.Done<Seen<T>> seen
                 ? result(seen.value(), session, seen.position())
                 : node.unknownOutcome();
     }

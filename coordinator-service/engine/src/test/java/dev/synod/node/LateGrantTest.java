@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A client waits for a lock at a node that hears of the grant when it is over. */
+/** A client waits for a lock, and its node hears of the grant, or of the wait, when the session is old or over. */
 class LateGrantTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);
@@ -60,9 +60,6 @@ class LateGrantTest {
         table.advance(Duration.ofSeconds(2));
         var behind = table.others(table.president()).getFirst();
         acquire(table.president(), "a", Optional.empty(), () -> {});
-        var keepsItsPlace = new HoldRequest(
-                Optional.empty(), Optional.of("2s"), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.of("500ms"), Optional.of(true));
         var waiter = new TableWaiter(table, () -> {}, () -> {
             new LockService(new NodeClient(table.president()))
                     .release("ledger", "a", Optional.empty(), request(() -> {}))
@@ -74,7 +71,7 @@ class LateGrantTest {
         });
 
         var late = new LockService(new NodeClient(behind))
-                .acquire("ledger", "b", keepsItsPlace, new RequestContext(CausalContext.EMPTY, waiter))
+                .acquire("ledger", "b", keepsItsPlace("2s", "500ms"), new RequestContext(CausalContext.EMPTY, waiter))
                 .await();
 
         assertThat(late).isNotInstanceOf(Result.Ok.class);
@@ -98,6 +95,73 @@ class LateGrantTest {
         assertThat(late.await()).isNotInstanceOf(Result.Ok.class);
     }
 
+    @Test
+    void norIfTheRequestIsRepeatedJustBeforeTheHoldExpires() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var behind = table.others(president).getFirst();
+        var others = table.others(behind);
+        var body = keepsItsPlace("30s", "60s");
+        assertThat(begin(president, "b", body, request(() -> {})).await()).isInstanceOf(Result.Ok.class);
+        table.advance(Duration.ofMillis(29_500));
+
+        others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
+        var late = begin(behind, "b", body, request(() -> {}));
+        table.advance(Duration.ofSeconds(2));
+        assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+        others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
+
+        assertThat(late.await()).isNotInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void aRepeatedRequestDoesNotExtendItsHold() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var body = keepsItsPlace("30s", "60s");
+        assertThat(begin(president, "b", body, request(() -> {})).await()).isInstanceOf(Result.Ok.class);
+        table.advance(Duration.ofSeconds(25));
+
+        assertThat(begin(president, "b", body, request(() -> {})).await()).isInstanceOf(Result.Ok.class);
+        table.advance(Duration.ofSeconds(7));
+
+        assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void aRepeatedWaitRenewsItsSessionInTime() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        acquire(president, "a", Optional.empty(), () -> {});
+        begin(president, "b", keepsItsPlace("9s", "100ms"), request(() -> {})).await();
+        table.advance(Duration.ofSeconds(7));
+
+        assertThat(begin(president, "b", keepsItsPlace("9s", "4s"), request(() -> {})).await())
+                .isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void soDoesAWaitThatBeginsLate() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var behind = table.others(president).getFirst();
+        var others = table.others(behind);
+        acquire(president, "a", Optional.empty(), () -> {});
+
+        others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
+        var late = begin(behind, "b", keepsItsPlace("9s", "11s"), request(() -> {}));
+        table.advance(Duration.ofSeconds(7));
+        others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
+
+        assertThat(late.await()).isInstanceOf(Result.Ok.class);
+    }
+
+    private static HoldRequest keepsItsPlace(String ttl, String wait) {
+        return new HoldRequest(
+                Optional.empty(), Optional.of(ttl), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.of(wait), Optional.of(true));
+    }
+
     private Result<?> acquire(Node node, String hold, Optional<String> wait, Runnable meanwhile) {
         return begin(node, hold, wait, request(meanwhile)).await();
     }
@@ -106,6 +170,10 @@ class LateGrantTest {
         var body = new HoldRequest(
                 Optional.empty(), Optional.of(hold.equals("b") ? "2s" : "1h"), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), wait, Optional.empty());
+        return begin(node, hold, body, request);
+    }
+
+    private Deferred<Result<Hold>> begin(Node node, String hold, HoldRequest body, RequestContext request) {
         return new LockService(new NodeClient(node)).acquire("ledger", hold, body, request);
     }
 
