@@ -1,5 +1,6 @@
 package dev.synod.server.cli;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code synod lock} and {@code synod lead} bear an instance that fails at a bad moment. */
 @Timeout(60)
@@ -95,7 +99,7 @@ class LeaseTest {
             } else if (number == 4) {
                 assertThat(done.toFile().mkdir()).isTrue();
             }
-            return leading(1);
+            return HELD;
         });
         var program = "until [ -e " + done + " ]; do sleep 0.05; done";
 
@@ -184,6 +188,32 @@ class LeaseTest {
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
         assertThat(run.said()).contains("the command ended with 0, but");
+    }
+
+    /** The lock was broken, and a delayed copy of the first request has created a hold with the same name. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"state\":\"waiting\"}", "{\"state\":\"held\",\"fencingToken\":9}"})
+    void theRenewalOfAnotherHoldIsALoss(String another) {
+        var renewals = first(HELD, another);
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+
+        var run = instance.run("lock", "ledger", "--ttl", "1h", "--", "true");
+
+        assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
+        assertThat(run.said()).contains("fencing token 5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "lead"})
+    void aProgramDoesNotStartIfTheFirstRenewalTakesLongerThanItLasts(String verb) {
+        leads(() -> 1);
+        Supplier<String> late = () -> new CompletableFuture<String>().completeOnTimeout(HELD, 1, SECONDS).join();
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", late).answers("POST /v1/sessions/", late);
+
+        var run = instance.run(verb, "e", "--ttl", "1s", "--wait", "0s", "--", "true");
+
+        assertThat(run.exitCode()).as(run.said()).isEqualTo(75);
+        assertThat(run.said()).contains("not acquired: no renewal was answered in time");
     }
 
     @Test

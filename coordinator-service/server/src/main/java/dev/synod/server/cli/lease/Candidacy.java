@@ -19,6 +19,7 @@ final class Candidacy extends RenewedLease {
     private final Optional<String> value;
     private String session = "";
     private String leader = "nobody";
+    private String obstacle = "nobody leads";
     /** The position of the newest known change of leadership. */
     private long position;
     /** The term in which the program runs. */
@@ -49,7 +50,11 @@ final class Candidacy extends RenewedLease {
                     pause(shortest(left, BETWEEN_TRIES));
                 } else if (leads(now)) {
                     term = now.path("term").asLong();
-                    return Optional.of(term);
+                    var expiry = expiry();
+                    if (expiry.isEmpty()) {
+                        return Optional.of(term);
+                    }
+                    obstacle = expiry.get();
                 }
             } catch (InterruptedIOException stopped) {
                 throw stopped;
@@ -64,7 +69,7 @@ final class Candidacy extends RenewedLease {
 
     @Override
     String obstacle() {
-        return leader + " leads";
+        return obstacle;
     }
 
     /** Without {@code --wait}, it tries once: the address may be wrong, and nobody would learn that. */
@@ -103,6 +108,7 @@ final class Candidacy extends RenewedLease {
         var now = settled(reply).json();
         position = now.path("position").asLong();
         leader = now.path("leader").path("session").asString("nobody");
+        obstacle = leader + " leads";
         return now;
     }
 

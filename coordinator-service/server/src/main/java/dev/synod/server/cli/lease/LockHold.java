@@ -17,6 +17,7 @@ final class LockHold extends RenewedLease {
     private final String path;
     private final String process;
     private String obstacle = "";
+    private long token;
 
     LockHold(InstanceClient instance, String path, String process, Duration ttl) {
         super(instance, ttl);
@@ -33,8 +34,9 @@ final class LockHold extends RenewedLease {
             try {
                 var hold = ask(left.isNegative() ? Duration.ZERO : left);
                 boolean isHeld = hold.path("state").asString("").equals("held");
+                token = tokenOf(hold);
                 if (isHeld && isRenewed()) {
-                    return Optional.of(hold.path("fencingToken").asLong());
+                    return Optional.of(token);
                 }
                 if (!left.isPositive()) {
                     return Optional.empty();
@@ -81,8 +83,22 @@ final class LockHold extends RenewedLease {
             pause(BETWEEN_TRIES); // one error must not cost the lock, also if the wait is over
             lost = renew(ANSWER);
         }
+        lost = lost.or(this::expiry);
         lost.ifPresent(why -> obstacle = why);
         return lost.isEmpty();
+    }
+
+    /** The server renews a hold by its name. After a loss, a delayed copy of a request can use that name again. */
+    @Override
+    Optional<String> lossInRenewal(HttpReply reply) {
+        return tokenOf(reply.json()) == token
+                ? Optional.empty()
+                : Optional.of("the hold with fencing token " + token + " has ended");
+    }
+
+    /** 0 if the hold waits. */
+    private static long tokenOf(JsonNode hold) {
+        return hold.path("fencingToken").asLong(0);
     }
 
     @Override

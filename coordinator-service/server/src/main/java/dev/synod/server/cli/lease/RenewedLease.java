@@ -101,11 +101,11 @@ abstract class RenewedLease {
 
     /** Returns why the lease has not lasted until now; empty if it has. Without an answer, its TTL decides. */
     final Optional<String> loss() {
-        boolean isInTime = left().isPositive();
+        var expiry = expiry();
         try {
             return confirm(TO_CONFIRM);
         } catch (IOException | RefusedException unanswered) {
-            return isInTime ? Optional.empty() : Optional.of(NOT_RENEWED);
+            return expiry;
         }
     }
 
@@ -141,9 +141,21 @@ abstract class RenewedLease {
         if (reply.status() == 404 || reply.status() == 410) {
             return Optional.of(reply.summary());
         }
-        settled(reply);
-        renewedNanos = sent;
+        var lost = lossInRenewal(settled(reply));
+        if (lost.isEmpty()) {
+            renewedNanos = sent;
+        }
+        return lost;
+    }
+
+    /** Returns why a successful renewal is not one of this lease; empty if it is. */
+    Optional<String> lossInRenewal(HttpReply reply) {
         return Optional.empty();
+    }
+
+    /** Returns why the holder must give up now; empty if the last renewal still lasts. */
+    final Optional<String> expiry() {
+        return left().isPositive() ? Optional.empty() : Optional.of(NOT_RENEWED);
     }
 
     /**
