@@ -30,10 +30,13 @@ public enum Rules {
     FIXED_CONTEXTS,
 
     /** The state stores which caller created a topic or a job, and gives each caller a share of them. */
-    CALLER_SHARES;
+    CALLER_SHARES,
+
+    /** A request that has waited in vain leaves the session that it opened, if that has released a hold. */
+    LEAVES_USED_SESSIONS;
 
     /** The rules of the highest feature level. */
-    public static final Rules NEWEST = CALLER_SHARES;
+    public static final Rules NEWEST = LEAVES_USED_SESSIONS;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

@@ -56,6 +56,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.LEAVES_USED_SESSIONS) {
+            return Rules.LEAVES_USED_SESSIONS;
+        }
         if (level >= FeatureLevel.CALLER_SHARES) {
             return Rules.CALLER_SHARES;
         }

@@ -43,8 +43,11 @@ public final class FeatureLevel {
     /** From this level on, a request that breaks a lock can name the fencing token of the holder that it means. */
     public static final int CONDITIONAL_BREAK = 9;
 
+    /** From this level on, a request that has waited in vain does not close a session that has released a hold. */
+    public static final int LEAVES_USED_SESSIONS = 10;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 9;
+    public static final int NEWEST = 10;
 
     private FeatureLevel() {}
 }

@@ -3,6 +3,7 @@ package dev.synod.coordination.state;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
@@ -75,10 +76,15 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         if (isUnused && session.id().opened().equals(transition.position())) {
             sessions.remove(session);
             transition.forgetOpening();
-        } else if (isUnused && !isUse(asked.command())) {
+        } else if (isUnused && !isUse(asked.command()) && !wasUsed(session)) {
             transition.end(session, EndReason.CLOSED);
         }
         return outcome;
+    }
+
+    /** A session that has released a hold is known to its client, from another request with the same key. */
+    private boolean wasUsed(SessionEntry session) {
+        return session.usedUp().size() > 0 && sessions.meter().rules().includes(Rules.LEAVES_USED_SESSIONS);
     }
 
     /** Returns the same command for this session. */

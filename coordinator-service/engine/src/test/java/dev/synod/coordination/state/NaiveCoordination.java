@@ -164,7 +164,7 @@ final class NaiveCoordination {
                 || runs.isClaiming(session);
         if (!isUsed && session.id.opened().equals(now)) {
             sessions.remove(session);
-        } else if (!isUsed && outcome instanceof Outcome.Done) {
+        } else if (!isUsed && session.usedUp.isEmpty() && outcome instanceof Outcome.Done) {
             forget(session, false); // it has left a queue
         }
         return outcome;

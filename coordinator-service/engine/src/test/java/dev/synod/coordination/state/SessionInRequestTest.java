@@ -9,6 +9,7 @@ import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Requests that open the session for what they create, in the same decree. */
@@ -38,6 +40,8 @@ class SessionInRequestTest {
     private static final JobName BILL = new JobName("bill");
     private static final SessionId ANY = new SessionId(BILLING, Position.ZERO);
     private static final Command HARMLESS = new Command.BreakLock(new LockName("none"));
+    private static final Command LEAVE =
+            new Command.LeaveQueue(new LockName("ledger"), new HoldName("a"), new AttemptId(1));
 
     private final Play play = new Play();
 
@@ -210,12 +214,53 @@ class SessionInRequestTest {
         var session = play.session("billing-0");
         assertThat(sessionOf(waits)).isEqualTo(session);
 
-        var leave = new Command.LeaveQueue(new LockName("ledger"), new HoldName("a"), new AttemptId(1));
-        play.say(opening("k", leave));
+        play.say(opening("k", LEAVE));
 
         assertThat(play.waiting("ledger")).isEmpty();
         assertThat(play.coordination.ended(session)).contains(play.position());
-        assertLeavesNoTrace(opening("k", leave), Outcome.Done.class);
+        assertLeavesNoTrace(opening("k", LEAVE), Outcome.Done.class);
+    }
+
+    /** The first node was cut off. The client has its session from a repeated request, and goes on with it. */
+    @ParameterizedTest
+    @CsvSource({"CALLER_SHARES, 0", "LEAVES_USED_SESSIONS, 1"})
+    void takeNoSessionBackThatHasReleasedAHold(Rules rules, int left) {
+        var then = new Play(Quotas.STANDARD, rules);
+        var request = opening("k", acquire(new Waiting.AtMost(Duration.ofSeconds(5))));
+        then.ask(Ask.of("ledger", "other"));
+        then.say(request);
+        then.release("ledger", "other");
+        assertThat(then.say(request)).isInstanceOf(Outcome.Held.class);
+        then.release("ledger", "a");
+
+        then.say(opening("k", LEAVE));
+
+        assertThat(then.coordination.sessions("", "", 10)).hasSize(left);
+    }
+
+    @Test
+    void takeNoSessionBackThatHasReleasedAnotherHold() {
+        play.ask(Ask.of("ledger", "other"));
+        play.say(opening("k", acquire(new Waiting.AtMost(Duration.ofSeconds(5)))));
+        play.say(opening("k", AskMany.of("m", "audit").command()));
+        play.say(new Command.ReleaseMany(new HoldName("m"), Optional.empty()));
+
+        play.say(opening("k", LEAVE));
+
+        assertThat(play.waiting("ledger")).isEmpty();
+        assertThat(sessions()).hasSize(2);
+    }
+
+    /** The president ends a wait whose node is slow. */
+    @Test
+    void takeTheirSessionBackAlsoIfTheirWaitWasEnded() {
+        play.ask(Ask.of("ledger", "other"));
+        play.say(opening("k", acquire(new Waiting.AtMost(Duration.ofSeconds(5)))));
+        play.say(LEAVE);
+
+        play.say(opening("k", LEAVE));
+
+        assertThat(sessions()).hasSize(1);
     }
 
     @Test
@@ -223,7 +268,7 @@ class SessionInRequestTest {
         play.ask(Ask.of("ledger", "other"));
         play.say(opening("k", acquire(new Waiting.InQueue())));
 
-        play.say(opening("l", new Command.LeaveQueue(new LockName("ledger"), new HoldName("a"), new AttemptId(1))));
+        play.say(opening("l", LEAVE));
 
         assertThat(play.changes())
                 .containsExactly(new StateChange.HoldSettled(new LockName("ledger"), new HoldName("a")));
@@ -235,10 +280,9 @@ class SessionInRequestTest {
         play.ask(Ask.of("ledger", "other"));
         play.say(opening("k", acquire(new Waiting.InQueue())));
         var session = play.session("billing-0");
-        var leave = new Command.LeaveQueue(new LockName("ledger"), new HoldName("a"), new AttemptId(1));
         play.say(new Command.ClaimRun(BILL, Instant.EPOCH, session, "r", 3));
 
-        play.say(opening("k", leave));
+        play.say(opening("k", LEAVE));
 
         assertThat(play.waiting("ledger")).isEmpty();
         assertThat(play.coordination.session(session)).isPresent();
