@@ -81,37 +81,31 @@ class LateGrantTest {
     void norIfTheLockWasFree() {
         table.advance(Duration.ofSeconds(2));
         var president = table.president();
-        var behind = table.others(president).getFirst();
-        var others = table.others(behind);
-        others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
-        var late = begin(behind, "b", Optional.of("60s"), request(() -> {}));
-        table.advance(Duration.ofMillis(100));
-        assertThat(acquire(president, "a", Optional.empty(), () -> {})).isInstanceOf(Result.Failed.class);
 
-        table.advance(Duration.ofSeconds(10));
-        assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
-        others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
+        var late = acquireAtDeafFollower(body("b", Optional.of("60s")), () -> {
+            table.advance(Duration.ofMillis(100));
+            assertThat(acquire(president, "a", Optional.empty(), () -> {})).isInstanceOf(Result.Failed.class);
+            table.advance(Duration.ofSeconds(10));
+            assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+        });
 
-        assertThat(late.await()).isNotInstanceOf(Result.Ok.class);
+        assertThat(late).isNotInstanceOf(Result.Ok.class);
     }
 
     @Test
     void norIfTheRequestIsRepeatedJustBeforeTheHoldExpires() {
         table.advance(Duration.ofSeconds(2));
         var president = table.president();
-        var behind = table.others(president).getFirst();
-        var others = table.others(behind);
         var body = keepsItsPlace("30s", "60s");
         assertThat(begin(president, "b", body, request(() -> {})).await()).isInstanceOf(Result.Ok.class);
         table.advance(Duration.ofMillis(29_500));
 
-        others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
-        var late = begin(behind, "b", body, request(() -> {}));
-        table.advance(Duration.ofSeconds(2));
-        assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
-        others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
+        var late = acquireAtDeafFollower(body, () -> {
+            table.advance(Duration.ofSeconds(2));
+            assertThat(acquire(president, "c", Optional.empty(), () -> {})).isInstanceOf(Result.Ok.class);
+        });
 
-        assertThat(late.await()).isNotInstanceOf(Result.Ok.class);
+        assertThat(late).isNotInstanceOf(Result.Ok.class);
     }
 
     @Test
@@ -143,17 +137,22 @@ class LateGrantTest {
     @Test
     void soDoesAWaitThatBeginsLate() {
         table.advance(Duration.ofSeconds(2));
-        var president = table.president();
-        var behind = table.others(president).getFirst();
+        acquire(table.president(), "a", Optional.empty(), () -> {});
+
+        var late = acquireAtDeafFollower(keepsItsPlace("9s", "11s"), () -> table.advance(Duration.ofSeconds(7)));
+
+        assertThat(late).isInstanceOf(Result.Ok.class);
+    }
+
+    /** Asks for the hold {@code b} at a follower that hears nothing until {@code meanwhile} is over. */
+    private Result<Hold> acquireAtDeafFollower(HoldRequest body, Runnable meanwhile) {
+        var behind = table.others(table.president()).getFirst();
         var others = table.others(behind);
-        acquire(president, "a", Optional.empty(), () -> {});
-
         others.forEach(node -> table.cutOneWay(node.status().self(), behind.status().self()));
-        var late = begin(behind, "b", keepsItsPlace("9s", "11s"), request(() -> {}));
-        table.advance(Duration.ofSeconds(7));
+        var late = begin(behind, "b", body, request(() -> {}));
+        meanwhile.run();
         others.forEach(node -> table.mend(node.status().self(), behind.status().self()));
-
-        assertThat(late.await()).isInstanceOf(Result.Ok.class);
+        return late.await();
     }
 
     private static HoldRequest keepsItsPlace(String ttl, String wait) {
@@ -163,14 +162,13 @@ class LateGrantTest {
     }
 
     private Result<?> acquire(Node node, String hold, Optional<String> wait, Runnable meanwhile) {
-        return begin(node, hold, wait, request(meanwhile)).await();
+        return begin(node, hold, body(hold, wait), request(meanwhile)).await();
     }
 
-    private Deferred<Result<Hold>> begin(Node node, String hold, Optional<String> wait, RequestContext request) {
-        var body = new HoldRequest(
+    private static HoldRequest body(String hold, Optional<String> wait) {
+        return new HoldRequest(
                 Optional.empty(), Optional.of(hold.equals("b") ? "2s" : "1h"), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), wait, Optional.empty());
-        return begin(node, hold, body, request);
     }
 
     private Deferred<Result<Hold>> begin(Node node, String hold, HoldRequest body, RequestContext request) {

@@ -181,26 +181,24 @@ class LeaseTest {
 
     @Test
     void aLockThatWasLostSinceTheLastRenewalIsNoSuccess() {
-        var renewals = first(HELD, "410 {\"type\":\"urn:synod:error:hold-released\"}");
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
-
-        var run = instance.run("lock", "ledger", "--ttl", "1h", "--", "true");
-
-        assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
-        assertThat(run.said()).contains("the command ended with 0, but");
+        assertIsLoss("410 {\"type\":\"urn:synod:error:hold-released\"}", "the command ended with 0, but");
     }
 
     /** The lock was broken, and a delayed copy of the first request has created a hold with the same name. */
     @ParameterizedTest
     @ValueSource(strings = {"{\"state\":\"waiting\"}", "{\"state\":\"held\",\"fencingToken\":9}"})
     void theRenewalOfAnotherHoldIsALoss(String another) {
-        var renewals = first(HELD, another);
+        assertIsLoss(another, "fencing token 5");
+    }
+
+    private void assertIsLoss(String secondRenewal, String message) {
+        var renewals = first(HELD, secondRenewal);
         instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
 
         var run = instance.run("lock", "ledger", "--ttl", "1h", "--", "true");
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
-        assertThat(run.said()).contains("fencing token 5");
+        assertThat(run.said()).contains(message);
     }
 
     @ParameterizedTest

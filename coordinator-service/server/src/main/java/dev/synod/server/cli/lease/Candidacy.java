@@ -18,7 +18,6 @@ final class Candidacy extends RenewedLease {
     private final String candidate;
     private final Optional<String> value;
     private String session = "";
-    private String leader = "nobody";
     private String obstacle = "nobody leads";
     /** The position of the newest known change of leadership. */
     private long position;
@@ -107,13 +106,16 @@ final class Candidacy extends RenewedLease {
                 wait, within, (poll, left) -> instance().get(path + poll.toMillis() + "ms", left));
         var now = settled(reply).json();
         position = now.path("position").asLong();
-        leader = now.path("leader").path("session").asString("nobody");
-        obstacle = leader + " leads";
+        obstacle = leader(now) + " leads";
         return now;
     }
 
+    private static String leader(JsonNode now) {
+        return now.path("leader").path("session").asString("nobody");
+    }
+
     private boolean leads(JsonNode now) {
-        return now.path("leader").path("candidate").asString("").equals(candidate) && leader.equals(session);
+        return now.path("leader").path("candidate").asString("").equals(candidate) && leader(now).equals(session);
     }
 
     /** Notices at once if another candidate leads. */
