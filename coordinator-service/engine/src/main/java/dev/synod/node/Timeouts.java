@@ -1,9 +1,10 @@
 package dev.synod.node;
 
-import java.util.ArrayList;
-import java.util.PriorityQueue;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Runs actions at given times, as {@link NodeClock#nanos}. Actions with the same time run in the order in which they
@@ -11,9 +12,7 @@ import java.util.concurrent.Future;
  */
 final class Timeouts {
 
-    private static final int FEWEST_TO_SWEEP = 256;
-
-    private record Alarm(long nanos, long order, Future<?> answer, Runnable action) implements Comparable<Alarm> {
+    private record Alarm(long nanos, long order, Runnable action) implements Comparable<Alarm> {
 
         @Override
         public int compareTo(Alarm other) {
@@ -23,46 +22,47 @@ final class Timeouts {
         }
     }
 
-    private final PriorityQueue<Alarm> alarms = new PriorityQueue<>();
-    private final Future<?> never = new CompletableFuture<>();
+    private final NavigableSet<Alarm> alarms = new TreeSet<>();
+
+    /** Any thread may add to it, since a request is cancelled outside the loop. */
+    private final Queue<Alarm> answered = new ConcurrentLinkedQueue<>();
+
     private long set;
-    private int sweepAt = FEWEST_TO_SWEEP;
 
     void at(long nanos, Runnable action) {
-        limit(never, nanos, action);
+        alarms.add(new Alarm(nanos, set++, action));
     }
 
     /**
-     * Ends a request at that time, or soon after it has its answer. Otherwise each request would keep its memory for
-     * all of its time limit, and then cost a turn.
+     * Ends a request at that time, or in the turn after its answer. Otherwise it would keep the answer's events for all
+     * of its time limit, although no limit counts them, and then cost a turn.
      */
-    void limit(Future<?> answer, long nanos, Runnable end) {
-        alarms.add(new Alarm(nanos, set++, answer, end));
+    void limit(CompletableFuture<?> answer, long nanos, Runnable end) {
+        var alarm = new Alarm(nanos, set++, end);
+        alarms.add(alarm);
+        var unused = answer.handle((value, failure) -> answered.add(alarm));
     }
 
     void runDue(long now) {
-        if (alarms.size() >= sweepAt) {
-            var answered = new ArrayList<Alarm>();
-            alarms.removeIf(alarm -> alarm.answer().isDone() && answered.add(alarm));
-            answered.forEach(alarm -> alarm.action().run());
-            sweepAt = FEWEST_TO_SWEEP + 2 * alarms.size();
+        for (var alarm = answered.poll(); alarm != null; alarm = answered.poll()) {
+            if (alarms.remove(alarm)) {
+                alarm.action().run();
+            }
         }
-        while (!alarms.isEmpty() && (alarms.element().nanos() - now <= 0 || alarms.element().answer().isDone())) {
-            alarms.remove().action().run();
+        while (!alarms.isEmpty() && alarms.first().nanos() - now <= 0) {
+            alarms.removeFirst().action().run();
         }
     }
 
     /** Runs all actions now, because the node has ended. */
     void runAll() {
         while (!alarms.isEmpty()) {
-            alarms.remove().action().run();
+            alarms.removeFirst().action().run();
         }
     }
 
     /** Returns the time of the next action, but at most {@code atLatest}. */
     long next(long atLatest) {
-        return alarms.isEmpty() || alarms.element().nanos() - atLatest > 0
-                ? atLatest
-                : alarms.element().nanos();
+        return alarms.isEmpty() || alarms.first().nanos() - atLatest > 0 ? atLatest : alarms.first().nanos();
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +37,42 @@ class TimeoutsTest {
             timeouts.runDue(1);
         }
 
-        assertThat(ended).hasSizeGreaterThan(9_500).doesNotContain(0);
+        assertThat(ended).hasSize(10_000).doesNotContain(0);
         timeouts.runDue(10);
         assertThat(ended).hasSize(10_001).containsOnlyOnce(0);
+    }
+
+    /** An answer can contain megabytes of events that their topic no longer keeps. */
+    @Test
+    void anAnswerIsNotKeptBeyondTheNextTurn() {
+        timeouts.limit(new CompletableFuture<>(), 10, () -> {});
+        var events = answerALongPoll();
+
+        timeouts.runDue(1);
+        System.gc();
+
+        assertThat(events.refersTo(null)).isTrue();
+        assertThat(timeouts.next(50)).isEqualTo(10);
+    }
+
+    private WeakReference<Object> answerALongPoll() {
+        var answer = new CompletableFuture<Object>();
+        timeouts.limit(answer, 60, () -> answer.complete("no events"));
+        answer.complete(new Object());
+        return new WeakReference<>(answer.join());
+    }
+
+    @Test
+    void aRequestThatTimesOutOrIsCancelledEndsOnce() {
+        var late = new CompletableFuture<String>();
+        var cancelled = new CompletableFuture<String>();
+        timeouts.limit(late, 10, () -> ended.add(late.complete("too late") ? 1 : 0));
+        timeouts.limit(cancelled, 60, () -> ended.add(2));
+        cancelled.cancel(false);
+
+        timeouts.runDue(10);
+        timeouts.runDue(60);
+
+        assertThat(ended).containsExactlyInAnyOrder(1, 2);
     }
 }
