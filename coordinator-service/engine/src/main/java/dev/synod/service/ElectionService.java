@@ -175,7 +175,9 @@ public final class ElectionService {
     public Waited<Optional<Election>> next(String election, long after, Duration within, RequestContext request) {
         return switch (await(new ElectionName(election), new Position(after), within, request)) {
             case Waited.Answered<Answer<Optional<ElectionView>>>(Answer.Done<Optional<ElectionView>> done) ->
-                    new Waited.Answered<>(done.value().map(ApiMapper::election));
+                    done.value().isEmpty()
+                            ? node.noNews(request)
+                            : new Waited.Answered<>(done.value().map(ApiMapper::election));
             case Waited.ClientGone<Answer<Optional<ElectionView>>> gone -> new Waited.ClientGone<>();
             case Waited.Answered<Answer<Optional<ElectionView>>> refused -> new Waited.Closing<>();
             case Waited.Closing<Answer<Optional<ElectionView>>> closing -> new Waited.Closing<>();

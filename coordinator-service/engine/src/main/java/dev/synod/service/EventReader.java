@@ -60,7 +60,7 @@ final class EventReader {
         return switch (await(new Watch(wanted), within, request)) {
             case Waited.Answered<Answer<Optional<Found>>>(Answer.Done<Optional<Found>> done) -> {
                 if (done.value().isEmpty()) {
-                    yield new Waited.Answered<>(Optional.empty());
+                    yield node.noNews(request);
                 }
                 var found = older(wanted, new Answer.Done<>(done.value().get(), done.position()), request);
                 // Else the stream is too slow: its next event is gone. The client learns that when it reconnects.

@@ -198,6 +198,13 @@ public final class NodeClient {
         return coordinator.await(key, query, within);
     }
 
+    /** Tells a stream that there is no news. Ends it if this node is cut off, and so would not hear of any. */
+    <T> Waited<Optional<T>> noNews(RequestContext request) {
+        return read(Consistency.LINEARIZABLE, state -> true, request) instanceof Answer.NoQuorum
+                ? new Waited.Closing<>()
+                : new Waited.Answered<>(Optional.empty());
+    }
+
     /** Waits until this node has applied a position. Returns a problem after {@link #REQUEST_TIME}. */
     public Result<Result.Done> awaitPosition(Position wanted, RequestContext request) {
         var applied = applied();

@@ -184,7 +184,7 @@ class FilteredPollTest {
         assertThat(table.wait(answer)).isInstanceOf(Answer.Done.class);
     }
 
-    private static final class UnusedJson implements EventJson {
+    static final class UnusedJson implements EventJson {
         @Override
         public byte[] write(@Nullable Object data) {
             throw new UnsupportedOperationException();
