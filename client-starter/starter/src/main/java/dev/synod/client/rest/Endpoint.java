@@ -50,7 +50,7 @@ final class Endpoint {
     /** The same of keep-alives, which nobody ends early. */
     private final Set<HttpConnection> keepingAlive = ConcurrentHashMap.newKeySet();
 
-    /** Whether a request without a wait has timed out since the last answer. */
+    /** Whether a short request has timed out since the last answer, or that answer was {@code not-serving}. */
     private volatile boolean isStalled;
 
     Endpoint(URI address, ConnectionPool connections, RestSettings settings) {
@@ -86,7 +86,7 @@ final class Endpoint {
         }
         try {
             var answer = answered(request, context, connected);
-            isStalled = false;
+            isStalled = answer.isNotServing();
             breaker.onSuccess(0, TimeUnit.NANOSECONDS);
             return answer;
         } catch (SynodException silent) {

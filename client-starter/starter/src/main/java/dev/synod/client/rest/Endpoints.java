@@ -98,7 +98,7 @@ final class Endpoints {
 
     /**
      * Also sends a request that has succeeded to each other coordinator at which requests wait, and ends those waits if
-     * it times out there. Returns at once. Requests seldom wait at another than the preferred one, and not for long.
+     * that has stalled. Returns at once. Requests seldom wait at another than the preferred one, and not for long.
      */
     void probeOthers(ApiRequest request) {
         var usual = endpoints.get(preferred);
@@ -115,8 +115,9 @@ final class Endpoints {
         try {
             endpoint.send(request, Optional.empty());
         } catch (SynodException silent) {
-            endpoint.endWaitsIfStalled();
+            LOG.debug("a coordinator at which requests wait does not answer: {}", silent.getMessage());
         }
+        endpoint.endWaitsIfStalled();
     }
 
     /** A retry hides the refusal from its caller, who then only sees a slow call or a lock that was not free. */

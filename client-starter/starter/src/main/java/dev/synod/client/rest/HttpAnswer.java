@@ -1,5 +1,6 @@
 package dev.synod.client.rest;
 
+import dev.synod.api.ProblemType;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -16,6 +17,11 @@ record HttpAnswer(
     /** Whether Synod itself says that the request succeeded. A proxy may answer 200 too, without asking Synod. */
     boolean isSuccess() {
         return status >= 200 && status < 300 && position.isPresent();
+    }
+
+    /** Whether the node says that it answers no requests, for example because its disk is full. */
+    boolean isNotServing() {
+        return status == ProblemType.NOT_SERVING.status() && body.contains(ProblemType.NOT_SERVING.urn());
     }
 
     /** Empty if the header is missing or is not a number. */

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does a request that waits for a lock leave other requests alone, and does it end in its time? */
 @Timeout(30)
@@ -54,6 +55,10 @@ class LockWaitsTest {
             """
             {"lock":"ledger","hold":"h","session":"p@7","mode":"exclusive","state":"held","fencingToken":9,
              "grantedPosition":9,"grantedAt":"2026-01-01T00:00:00Z","queuePosition":null,"context":null}""";
+
+    private static final String NOT_SERVING =
+            """
+            {"type":"urn:synod:error:not-serving","title":"Not serving","status":503,"detail":"The disk is full."}""";
 
     /** In the query or in the body. */
     private static final Pattern WAIT = Pattern.compile("wait(?:=|\":\")(\\w+)");
@@ -75,6 +80,7 @@ class LockWaitsTest {
         private final AtomicInteger answered = new AtomicInteger();
         private final Set<InetSocketAddress> vanished = ConcurrentHashMap.newKeySet();
         private volatile boolean isFrozen;
+        private volatile boolean isServing = true;
 
         Coordinator() throws IOException {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -88,6 +94,8 @@ class LockWaitsTest {
             var wait = WAIT.matcher(exchange.getRequestURI() + " " + body);
             if (toCut.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
                 exchange.close();
+            } else if (!isServing) {
+                answer(exchange, 503, NOT_SERVING);
             } else if (wait.find()) {
                 waits.add(DurationText.parse(wait.group(1)));
                 waiting.add(exchange);
@@ -105,9 +113,13 @@ class LockWaitsTest {
     }
 
     private static void answer(HttpExchange exchange, String json) throws IOException {
+        answer(exchange, 200, json);
+    }
+
+    private static void answer(HttpExchange exchange, int status, String json) throws IOException {
         var body = json.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Synod-Position", "9");
-        exchange.sendResponseHeaders(200, body.length);
+        exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
     }
@@ -234,6 +246,27 @@ class LockWaitsTest {
         var hold = acquireInBackground(client);
         first.waiting.take();
         first.isFrozen = true;
+
+        client.keepAlive("p@7");
+        answer(second.waiting.take(), HELD);
+
+        assertThat(hold.get(10, TimeUnit.SECONDS).fencingToken()).contains(9L);
+    }
+
+    /** It applies no more decrees, so its waits hear of no change. Other requests may have left it before. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaitingRequestLeavesACoordinatorThatNoLongerServes(boolean isPreferred) throws Exception {
+        var first = new Coordinator();
+        var second = new Coordinator();
+        var client = client(first, second);
+        var hold = acquireInBackground(client);
+        first.waiting.take();
+        if (!isPreferred) {
+            first.toCut.set(1);
+            client.keepAlive("p@7");
+        }
+        first.isServing = false;
 
         client.keepAlive("p@7");
         answer(second.waiting.take(), HELD);
