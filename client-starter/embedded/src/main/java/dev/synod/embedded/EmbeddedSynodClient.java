@@ -221,6 +221,11 @@ public final class EmbeddedSynodClient implements SynodClient {
         return call(context -> runs.finish(job, firing.toString(), request, context));
     }
 
+    @Override
+    public Optional<Run> run(String job, Instant firing) {
+        return succeedsUnless(ProblemType.NO_SUCH_RUN, context -> runs.run(job, firing.toString(), context));
+    }
+
     // ---- events
 
     @Override

@@ -206,8 +206,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
             } else {
                 afterwards(mine);
             }
-        } catch (RuntimeException e) {
-            if (e instanceof SynodException.Refused && SessionKeeper.hasEnded(e)) {
+        } catch (RuntimeException | Error e) { // if this loop ended, the candidate could lead without knowing it
+            if (SessionKeeper.hasEnded(e)) {
                 context.keeper.ended(mine.active);
             } else if (isCurrent(mine)) {
                 report(e);
@@ -219,7 +219,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
     }
 
     /** Without the exceptions of other libraries, whose messages may contain secrets. */
-    private void report(RuntimeException failure) {
+    private void report(Throwable failure) {
         var said = SessionKeeper.describe(failure);
         boolean isNew = failure instanceof SynodException.Refused && !said.equals(refusal);
         refusal = isNew ? said : refusal;

@@ -42,6 +42,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     private final Timers timers;
     private final Executor executor;
     private final SessionSettings settings;
+    private final SessionCloser closer;
     private final PauseDetector pauses;
     private final SerialExecutor notifier;
     private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
@@ -72,6 +73,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         this.timers = timers;
         this.executor = executor;
         this.settings = settings;
+        closer = new SessionCloser(client, executor);
         notifier = new SerialExecutor(executor);
         pauses = new PauseDetector(timers, Duration.ofMillis(500));
         pauses.onPause(length -> look());
@@ -240,7 +242,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             var session = client.open(request, UUID.randomUUID().toString());
             // If that took long, the session could already be over when counted from the first request.
             begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session.id()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // an Error may pass too, such as a lack of threads
             lastFailure = describe(e);
             firstAnswer.complete(true);
             LOG.debug("no session yet: {}", lastFailure);
@@ -250,7 +252,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     }
 
     /** Describes a failure for people, without the messages of other libraries, which may contain secrets. */
-    static String describe(RuntimeException e) {
+    static String describe(Throwable e) {
         return e instanceof SynodException
                 ? String.valueOf(e.getMessage())
                 : "an unexpected error in this process, " + e.getClass().getName();
@@ -274,7 +276,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         var begun = live(session, deadline(sent));
         synchronized (lock) {
             if (!isWanted(wanted)) {
-                executor.execute(() -> closeQuietly(session.id()));
+                executor.execute(() -> closer.close(session.id()));
                 return;
             }
             confirmed = sent;
@@ -324,7 +326,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 removals.forEach(removal -> executor.execute(() -> removeQuietly(removal)));
             }
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             lastFailure = describe(e);
             hasKeepAliveFailed = true;
             if (hasEnded(e)) {
@@ -360,12 +362,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         try {
             removal.run();
         } catch (RuntimeException e) {
-            LOG.debug("undoing a late request failed; the next keep-alive tries again: {}", describe(e));
+            LOG.debug("undoing a late request failed, and is tried again: {}", describe(e));
         }
     }
 
     /** Whether this failure means that the session has ended. */
-    static boolean hasEnded(RuntimeException e) {
+    static boolean hasEnded(Throwable e) {
         return e instanceof SynodException.Refused refused
                 && (refused.type() == ProblemType.SESSION_EXPIRED || refused.type() == ProblemType.NO_SUCH_SESSION);
     }
@@ -404,23 +406,10 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             tell(State.EXPIRED);
         }
         over.end();
-        // Only an expiry begins a lock delay. And after a restore, holders may still count on the rest of the TTL.
-        if (!over.hadLockDelay() && !over.isRestored()) {
-            executor.execute(() -> closeLost(over.session(), wanted));
+        if (!over.isRestored()) { // after a restore, holders may still count on the rest of the TTL
+            executor.execute(() -> closer.closeLost(over, wanted));
         }
         executor.execute(() -> open(wanted, FIRST_PAUSE));
-    }
-
-    /** Spares others the rest of the TTL. After an outage that is all of it, since a new president counts again. */
-    private void closeLost(String session, CompletableFuture<ActiveSession> next) {
-        if (!closeQuietly(session)) {
-            Consumer<ActiveSession> again = begun -> {
-                if (!begun.session().equals(session)) { // a cluster that was installed again can repeat the id
-                    closeQuietly(session);
-                }
-            };
-            var unused = next.thenAcceptAsync(again, executor);
-        }
     }
 
     private void tell(State now) {
@@ -432,17 +421,6 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             var current = List.copyOf(listeners); // a listener that is added later hears later changes only
             notifier.execute(() -> current.forEach(
                     listener -> SerialExecutor.guarded(() -> listener.accept(now)).run()));
-        }
-    }
-
-    /** Returns whether the session is known to have ended. */
-    private boolean closeQuietly(String session) {
-        try {
-            client.close(session);
-            return true;
-        } catch (RuntimeException e) {
-            LOG.debug("closing the session failed; it ends with its TTL: {}", describe(e));
-            return hasEnded(e);
         }
     }
 
@@ -475,26 +453,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             }
         }
         try {
-            CompletableFuture.runAsync(() -> reportAndClose(last), executor)
+            CompletableFuture.runAsync(() -> closer.reportAndClose(last), executor)
                     .get(settings.closeTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.debug("closing the session failed; it ends with its TTL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Another process would repeat a run whose outcome Synod does not know. */
-    private void reportAndClose(ActiveSession last) {
-        for (var report : last.outcomes().values()) {
-            try {
-                report.run();
-            } catch (RuntimeException e) {
-                LOG.debug("the last report of a run failed: {}", describe(e));
-            }
-        }
-        if (!last.hadLockDelay()) {
-            closeQuietly(last.session());
         }
     }
 }

@@ -21,6 +21,7 @@ public final class SessionRuns implements Runs {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionRuns.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration WATCH_EVERY = Duration.ofSeconds(30);
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
     private static final String SESSION_LOST = "this process lost its session while it claimed a run of ";
@@ -82,12 +83,7 @@ public final class SessionRuns implements Runs {
 
     private Optional<ClaimedRun> ask(ActiveSession active, Named named, ClaimOptions claim) {
         try {
-            var request = new ClaimRequest(
-                    Optional.of(active.session()),
-                    Optional.empty(),
-                    Optional.of(claim.maxAttempts()),
-                    Optional.of(claim.overlap()));
-            var run = settled(active, named, request);
+            var run = settled(active, named, claim);
             unanswered.remove(named);
             var mine = new Mine(active, named, run);
             // Synod also answers with a run that this session has already finished.
@@ -101,7 +97,7 @@ public final class SessionRuns implements Runs {
             return Optional.of(mine);
         } catch (SynodException.Refused refused) {
             if (refused.followsUnknownOutcome()) {
-                unanswered.add(named);
+                noteUnanswered(active, named, claim);
             }
             if (refused.type() == ProblemType.ALREADY_CLAIMED) {
                 return endLateRun(named, refused) ? ask(active, named, claim) : Optional.empty();
@@ -115,27 +111,51 @@ public final class SessionRuns implements Runs {
         }
     }
 
-    /**
-     * Ends the run that is in the way of a claim, if this session got it without knowing. Nobody works on it, and it
-     * would stop the job until the session ends. Returns whether it did.
-     */
+    private void noteUnanswered(ActiveSession active, Named named, ClaimOptions claim) {
+        if (unanswered.add(named) && !claim.overlap()) {
+            watchLater(active, named);
+        }
+    }
+
+    private void watchLater(ActiveSession active, Named late) {
+        timers.after(WATCH_EVERY, () -> executor.execute(() -> watch(active, late)));
+    }
+
+    /** This process may never claim the job again, for example because it no longer leads. */
+    private void watch(ActiveSession active, Named late) {
+        if (!active.isAlive() || !unanswered.contains(late)) {
+            return;
+        }
+        watchLater(active, late);
+        SessionKeeper.removeQuietly(() -> client.run(late.job, late.firing).ifPresent(run -> {
+            if (run.state() == Run.State.claimed) {
+                endLateRun(new Named(run.session(), late.job, late.firing), run.fencingToken());
+            } else if (run.state() != Run.State.abandoned) {
+                unanswered.remove(late);
+            }
+        }));
+    }
+
+    /** Ends the run that is in the way of a claim, if this session got it without knowing. Returns whether it did. */
     private boolean endLateRun(Named wanted, SynodException.Refused refused) {
-        if (!(refused.problem().fields().get("run") instanceof Map<?, ?> run
+        return refused.problem().fields().get("run") instanceof Map<?, ?> run
                 && run.get("session") instanceof String session
                 && run.get("firing") instanceof String firing
-                && run.get("fencingToken") instanceof Number token)) {
-            return false;
-        }
-        var late = new Named(session, wanted.job, Instant.parse(firing));
+                && run.get("fencingToken") instanceof Number token
+                && endLateRun(new Named(session, wanted.job, Instant.parse(firing)), token.longValue());
+    }
+
+    /** Nobody works on such a run, and it would stop the job until the session ends. */
+    private boolean endLateRun(Named late, long token) {
         if (!unanswered.contains(late) || !claimed.add(late)) {
             return false;
         }
         try {
             var why = "it did not run: its process got no answer to the claim";
-            var outcome = new OutcomeRequest(Optional.of(token.longValue()), Optional.of("failed"), Optional.of(why));
+            var outcome = new OutcomeRequest(Optional.of(token), Optional.of("failed"), Optional.of(why));
             client.finish(late.job, late.firing, outcome);
             unanswered.remove(late);
-            LOG.warn("the run {} of {} is recorded as failed; {}", firing, late.job, why);
+            LOG.warn("the run {} of {} is recorded as failed; {}", late.firing, late.job, why);
             return true;
         } finally {
             claimed.remove(late);
@@ -143,7 +163,12 @@ public final class SessionRuns implements Runs {
     }
 
     /** Repeats the request until it is known who has the run: this session must not keep a run unknowingly. */
-    private Run settled(ActiveSession active, Named named, ClaimRequest request) {
+    private Run settled(ActiveSession active, Named named, ClaimOptions claim) {
+        var request = new ClaimRequest(
+                Optional.of(active.session()),
+                Optional.empty(),
+                Optional.of(claim.maxAttempts()),
+                Optional.of(claim.overlap()));
         boolean mayBeMine = false;
         while (true) {
             try {
@@ -151,7 +176,7 @@ public final class SessionRuns implements Runs {
             } catch (SynodException.Unavailable | SynodException.UnknownOutcome open) {
                 if (!mayBeMine && open instanceof SynodException.UnknownOutcome) {
                     mayBeMine = true;
-                    unanswered.add(named);
+                    noteUnanswered(active, named, claim);
                     LOG.warn(
                             "nobody knows yet who has the run {} of {}; asking again: {}",
                             named.firing.toString(),

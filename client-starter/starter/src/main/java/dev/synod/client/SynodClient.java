@@ -67,6 +67,9 @@ public interface SynodClient {
 
     Run finish(String job, Instant firing, OutcomeRequest request);
 
+    /** Empty if nobody has claimed the run, or if Synod has forgotten it. */
+    Optional<Run> run(String job, Instant firing);
+
     /** Publishes all events or none. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);
 

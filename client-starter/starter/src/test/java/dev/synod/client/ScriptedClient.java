@@ -237,6 +237,12 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
+    public Optional<Run> run(String job, Instant firing) {
+        asked.add("read the run");
+        return Optional.ofNullable(runs.poll()).map(Supplier::get);
+    }
+
+    @Override
     public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
         throw new UnsupportedOperationException();
     }

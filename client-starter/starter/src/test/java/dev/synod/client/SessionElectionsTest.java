@@ -54,6 +54,18 @@ class SessionElectionsTest {
         timers.advance(Duration.ofSeconds(1));
     }
 
+    /** Otherwise the candidate could be elected without knowing it, and no process would lead. */
+    @Test
+    void anErrorInOneRequestDoesNotEndTheCandidacy() {
+        client.elections.add(() -> {
+            throw new StackOverflowError();
+        });
+        client.elections.add(() -> mine(5));
+        hear();
+
+        assertThat(told).containsExactly("granted 5");
+    }
+
     @Test
     void whoMerelyStandsDoesNotLead() {
         client.elections.add(() -> ledBy(other(), 9));

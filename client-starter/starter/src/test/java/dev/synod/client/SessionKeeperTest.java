@@ -52,6 +52,29 @@ class SessionKeeperTest {
         assertThat(client.asked).containsOnlyOnce("open s2").doesNotContain("open s3");
     }
 
+    @Test
+    void anErrorInOneKeepAliveDoesNotCostTheSession() {
+        client.keepAlives.add(() -> {
+            throw new StackOverflowError();
+        });
+
+        timers.advance(Duration.ofSeconds(30));
+
+        assertThat(keeper.session()).contains("s1");
+    }
+
+    @Test
+    void anErrorInOneAttemptDoesNotEndTheOpeningOfSessions() {
+        client.opens.add(() -> {
+            throw new StackOverflowError();
+        });
+
+        keeper.ended(keeper.require());
+        timers.advance(Duration.ofSeconds(1));
+
+        assertThat(keeper.session()).contains("s3");
+    }
+
     /** As a job does that became due during a pause. */
     @Test
     void aCallThatWakesBeforeTheTimersGetsTheNextSession() {

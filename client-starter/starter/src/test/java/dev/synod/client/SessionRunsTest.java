@@ -32,12 +32,16 @@ class SessionRunsTest {
     }
 
     private static Run run(Run.State state) {
+        return run(state, "s1");
+    }
+
+    private static Run run(Run.State state, String session) {
         return new Run(
                 "report",
                 ScriptedClient.WHENEVER,
                 state,
                 "p",
-                "s1",
+                session,
                 1,
                 3,
                 42,
@@ -194,6 +198,50 @@ class SessionRunsTest {
         assertThatTheNextFiringEndsTheRun();
     }
 
+    private void loseTheAnswerOfAClaim(boolean overlap) {
+        client.runs.add(() -> {
+            throw ScriptedClient.refusedRetry(ProblemType.ALREADY_CLAIMED);
+        });
+        assertThat(runs.claim(new Runs.ClaimOptions("report", ScriptedClient.WHENEVER, 3, overlap))).isEmpty();
+    }
+
+    /** With {@code @LeaderOnly}, the next firings belong to another process once that leads. */
+    @Test
+    void anUnnoticedClaimDoesNotStopTheJobIfThisProcessNeverClaimsAgain() {
+        loseTheAnswerOfAClaim(false);
+        timers.advance(Duration.ofSeconds(30)); // the request is still in a paused node
+        client.runs.add(() -> {
+            throw new SynodException.Unavailable("nobody");
+        });
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> run(Run.State.failed));
+
+        timers.advance(Duration.ofMinutes(5));
+
+        assertThat(client.asked).containsExactly("read the run", "read the run", "read the run", "finish failed");
+    }
+
+    @Test
+    void anUnansweredClaimLeavesAnothersRunAloneAndIsForgottenWhenThatIsFinished() {
+        loseTheAnswerOfAClaim(false);
+        client.runs.add(() -> run(Run.State.claimed, "other@1"));
+        client.runs.add(() -> run(Run.State.succeeded, "other@1"));
+
+        timers.advance(Duration.ofMinutes(5));
+
+        assertThat(client.asked).containsExactly("read the run", "read the run");
+    }
+
+    /** As with {@code Jobs.once}, whose caller may try again. */
+    @Test
+    void anUnnoticedClaimThatStopsNoOtherRunIsKept() {
+        loseTheAnswerOfAClaim(true);
+
+        timers.advance(Duration.ofMinutes(5));
+
+        assertThat(client.asked).isEmpty();
+    }
+
     @Test
     void aRunInTheWayStaysIfItIsAnothersOrAtWorkOrWasNotClaimedFromHere() {
         refuseTheNextFiring("s1");
@@ -227,6 +275,24 @@ class SessionRunsTest {
         timers.advance(Duration.ofSeconds(1));
 
         assertThat(client.asked).containsExactly("finish succeeded", "finish succeeded");
+    }
+
+    /** The cluster counts the TTL again after an outage. So it still has the session, and accepts the outcome. */
+    @Test
+    void theOutcomeOfALostSessionIsToldBeforeThatIsClosed() {
+        client.runs.add(() -> run(Run.State.claimed));
+        var claimed = claim().orElseThrow();
+        client.isSilent = true;
+        claimed.succeeded();
+        timers.advance(Duration.ofSeconds(30));
+        assertThat(client.asked).doesNotContain("close s1");
+        client.asked.clear();
+
+        client.isSilent = false;
+        client.runs.add(() -> run(Run.State.succeeded));
+        timers.advance(Duration.ofSeconds(5));
+
+        assertThat(client.asked).containsExactly("open s2", "finish succeeded", "close s1");
     }
 
     /** For example while the process's token is being replaced. */

@@ -187,6 +187,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
+    public Optional<Run> run(String job, Instant firing) {
+        return unless(ProblemType.NO_SUCH_RUN, Run.class, () -> get("/v1/jobs/{job}/runs/{firing}", job, firing));
+    }
+
+    @Override
     public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
         var answer = post("/v1/topics/{topic}/events", events, Optional.of(idempotencyKey), topic);
         return List.of(json.read(answer, Event[].class));
@@ -217,11 +222,15 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public Optional<Cursor> cursor(String topic, String consumer) {
+        Supplier<HttpAnswer> request = () -> get("/v1/topics/{topic}/consumers/{consumer}", topic, consumer);
+        return unless(ProblemType.NO_SUCH_CONSUMER, Cursor.class, request);
+    }
+
+    private <T> Optional<T> unless(ProblemType absent, Class<T> type, Supplier<HttpAnswer> request) {
         try {
-            var answer = get("/v1/topics/{topic}/consumers/{consumer}", topic, consumer);
-            return Optional.of(json.read(answer, Cursor.class));
+            return Optional.of(json.read(request.get(), type));
         } catch (SynodException.Refused refused) {
-            if (refused.type() == ProblemType.NO_SUCH_CONSUMER) {
+            if (refused.type() == absent) {
                 return Optional.empty();
             }
             throw refused;
