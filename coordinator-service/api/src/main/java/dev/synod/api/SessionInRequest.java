@@ -5,8 +5,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that a request opens for what it creates. If the request is refused, or waits for a lock in vain, no
- * session remains. Otherwise the client keeps the session alive, may use it for anything else, and closes it.
+ * A session that a request opens for what it creates. If the request succeeds, the client keeps the session alive, may
+ * use it for anything else, and closes it. Otherwise no session remains, or it expires: that happens if an earlier copy
+ * of the request has waited, or if a hold of the session was released.
  *
  * @param process the name of the client process
  * @param ttl time to live, 1 s to 24 h; default 10 s. It begins when the first such request arrives. While a request

@@ -82,7 +82,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         return outcome;
     }
 
-    /** A session that has released a hold is known to its client, from another request with the same key. */
+    /** A session that has released a hold may be known to its client, from another request with the same key. */
     private boolean wasUsed(SessionEntry session) {
         return session.usedUp().size() > 0 && sessions.meter().rules().includes(Rules.LEAVES_USED_SESSIONS);
     }
