@@ -31,7 +31,7 @@ public final class EventMapper {
                 event.key(),
                 data(event),
                 event.position().number(),
-                event.causes().isEmpty() ? List.of() : event.causes().stream().map(EventId::toString).toList(),
+                event.causes().isEmpty() ? List.of() : new MappedList<>(event.causes(), EventId::toString),
                 event.stamp(),
                 event.publishedAt());
     }

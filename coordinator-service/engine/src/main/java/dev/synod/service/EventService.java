@@ -189,7 +189,7 @@ public final class EventService {
      * @param after only events after this position
      * @param limit the largest number of events of each topic
      */
-    public Result<List<Event>> changes(Position after, int limit, RequestContext request) {
+    public Result<List<StampedEvent>> changes(Position after, int limit, RequestContext request) {
         return node.show(
                 Consistency.LOCAL,
                 state -> state.topics().page(RESERVED, "", STREAMED_AT_ONCE).stream()
@@ -200,7 +200,7 @@ public final class EventService {
                         .filter(event -> event.position().isAfter(after))
                         .sorted(Comparator.comparing(StampedEvent::position))
                         .toList(),
-                (events, position) -> new Result.Ok<>(mapper.events(events), position),
+                Result.Ok::new,
                 request);
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
  * snapshot gets a copy for each. The name of its lock, election or job is counted as its key. The meter counts the
  * names in its vectors.
  */
-record EventSize(Counting counting) {
+public record EventSize(Counting counting) {
 
     /** No event takes less. */
     static final int FRAME = 330;
@@ -31,6 +31,16 @@ record EventSize(Counting counting) {
     private static final int COMPONENT = 16;
     private static final int CAUSE = 90;
     private static final int ARRAY = 40;
+
+    /** Returns how many bytes an answer keeps with these events, once their topic has deleted them. */
+    public static long ofAll(Iterable<StampedEvent> events) {
+        var size = new EventSize(Counting.COMPLETE);
+        long bytes = 0;
+        for (var event : events) {
+            bytes += size.of(event);
+        }
+        return bytes;
+    }
 
     long of(StampedEvent event) {
         return FRAME

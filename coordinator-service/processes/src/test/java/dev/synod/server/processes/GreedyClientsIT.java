@@ -33,15 +33,26 @@ class GreedyClientsIT {
 
     private static final Path HOME = Path.of("target", "processes", "greedy-clients");
     private static final String DATA = "x".repeat(250_000);
+    private static final int WITH_CAUSES = 540;
 
     private final int port = Ports.free();
-    private final InstanceProcess node = new InstanceProcess(
-            HOME.resolve("node.log"),
-            port,
-            List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"),
-            List.of("--server.port=" + port, "--synod.node.data-dir=" + HOME.resolve("data")));
+    private InstanceProcess node = withOption("-Xmx256m");
     private final LeanClient client = new LeanClient(port);
     private final List<Socket> readers = new ArrayList<>();
+
+    private InstanceProcess withOption(String option) {
+        return new InstanceProcess(
+                HOME.resolve("node.log"),
+                port,
+                List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", option),
+                List.of("--server.port=" + port, "--synod.node.data-dir=" + HOME.resolve("data")));
+    }
+
+    private void restartWith(String option) {
+        node.close();
+        node = withOption(option);
+        start();
+    }
 
     @BeforeEach
     void start() {
@@ -76,6 +87,69 @@ class GreedyClientsIT {
         for (int round = 0; round < 20; round++) {
             publish(60);
             beginToRead("/v1/topics/big/events?after=" + 60 * round);
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    @Test
+    void manyThatReadNothingShareTheCauses() throws IOException {
+        publishCauses();
+
+        for (int reader = 0; reader < 40; reader++) {
+            beginToRead("/v1/topics/big/events?limit=1000");
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    /** As with large data. Each round has one event more than {@link #WITH_CAUSES}: their cause. */
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "cloudevents"})
+    void thoseThatReadNothingDoNotKeepDeletedCauses(String format) throws IOException {
+        restartWith("-Dserver.tomcat.connection-timeout=10m"); // as for readers that take just enough to stay
+        for (int round = 0; round < 20; round++) {
+            publishCauses();
+            beginToRead("/v1/topics/big/events?limit=1000&format=" + format + "&after=" + (WITH_CAUSES + 1) * round);
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    /** Each stream begins with the events of other sessions, of about 1 MB. */
+    @Test
+    void streamsOfTheClusterDoNotKeepTheirFirstEvents() throws IOException {
+        restartWith("-Xmx128m");
+        var wide = "\uD83D\uDE00".repeat(250);
+        var metadata = IntStream.range(0, 16)
+                .mapToObj(pair -> "\"" + pair + wide + "\":\"" + wide + "\"")
+                .collect(Collectors.joining(","));
+        for (int round = 0; round < 150; round++) {
+            for (int session = 0; session < 30; session++) {
+                var id = open("{\"process\":\"p\",\"metadata\":{" + metadata + "}}");
+                assertThat(client.call("DELETE", "/v1/sessions/" + id, "").status()).isEqualTo(204);
+            }
+            var stream = beginToRead("/v1/cluster/stream");
+            Thread.startVirtualThread(() -> readAll(stream));
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    /** The polls of another topic keep the time limits of the answered ones from being the next that are due. */
+    @Test
+    void answeredLongPollsDoNotKeepTheirEvents() throws IOException {
+        for (int idle = 0; idle < 200; idle++) {
+            ask("/v1/topics/idle/events?wait=60s");
+            client.call("GET", "/v1/locks/any", ""); // one by one, since a cold node refuses some of a burst
+        }
+
+        for (int round = 0; round < 400; round++) {
+            try (var poll = ask("/v1/topics/big/events?wait=60s&after=" + 4 * round)) {
+                publish(4);
+                assertThat(poll.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+                poll.getInputStream().skipNBytes(4L * DATA.length());
+            }
         }
 
         assertThat(node.isAlive()).isTrue();
@@ -165,13 +239,34 @@ class GreedyClientsIT {
     }
 
     private void publish(int events) throws IOException {
-        var opened = client.call("POST", "/v1/sessions", "{\"process\":\"writer\",\"ttl\":\"5m\"}");
-        var session = "writer@" + opened.body().replaceAll("(?s).*?writer@(\\d+).*", "$1");
+        var session = open("{\"process\":\"writer\",\"ttl\":\"5m\"}");
         var event = "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":\"" + DATA + "\"}";
-        var four = "[" + String.join(",", Collections.nCopies(4, event)) + "]";
-        for (int published = 0; published < events; published += 4) {
-            assertThat(client.call("POST", "/v1/topics/big/events", four).status()).isEqualTo(201);
+        publish(events, 4, event);
+    }
+
+    /** Nearly fills the topic with events that have no data, but 100 causes with long ids. */
+    private void publishCauses() throws IOException {
+        var session = open("{\"process\":\"" + "p".repeat(200) + "\",\"ttl\":\"5m\"}");
+        var event = "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":1";
+        var cause = '"' + create("/v1/topics/big/events", event + "}") + '"';
+        publish(WITH_CAUSES, 10, event + ",\"causes\":" + Collections.nCopies(100, cause) + "}");
+    }
+
+    private void publish(int events, int atOnce, String event) throws IOException {
+        for (int published = 0; published < events; published += atOnce) {
+            create("/v1/topics/big/events", Collections.nCopies(atOnce, event).toString());
         }
+    }
+
+    private String open(String session) throws IOException {
+        return create("/v1/sessions", session);
+    }
+
+    /** Returns the first id in the answer. */
+    private String create(String path, String body) throws IOException {
+        var answer = client.call("POST", path, body);
+        assertThat(answer.status()).as(answer.body()).isEqualTo(201);
+        return answer.body().split("\"id\":\"|\",", 3)[1];
     }
 
     /** Reads only the status of the answer. */

@@ -1,14 +1,17 @@
 package dev.synod.server.rest.cluster;
 
 import dev.synod.api.event.ClusterChanges;
-import dev.synod.api.event.Event;
+import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.Coordinator;
 import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Authorization;
 import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
@@ -21,8 +24,8 @@ import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +48,7 @@ class ClusterStreamController {
     private final NodeClient node;
     private final RequestContexts contexts;
     private final StreamReplies streams;
+    private final UnreadAnswers unread;
     private final JsonMapper mapper;
 
     ClusterStreamController(
@@ -54,6 +58,7 @@ class ClusterStreamController {
             NodeClient node,
             RequestContexts contexts,
             StreamReplies streams,
+            UnreadAnswers unread,
             JsonMapper mapper) {
         this.coordinator = coordinator;
         this.settings = settings;
@@ -61,6 +66,7 @@ class ClusterStreamController {
         this.node = node;
         this.contexts = contexts;
         this.streams = streams;
+        this.unread = unread;
         this.mapper = mapper;
     }
 
@@ -77,18 +83,24 @@ class ClusterStreamController {
         var caller = Caller.of(request);
         var context = contexts.of(request)
                 .reading(topic -> Authorization.refusal(caller, Operation.READ_TOPICS, topic));
-        return streams.open(new ClusterStream(context), node.overloaded());
+        return streams.open(new ClusterStream(context, ClientConnection.of(request)), node.overloaded());
     }
 
-    /** @param through the events up to this position are sent */
-    private record Sent(ClusterChanges body, Position through) {}
+    /**
+     * A stream keeps its first news for its whole life, so they lose the events that are written.
+     *
+     * @param through the events up to this position are sent
+     */
+    private record Sent(List<StampedEvent> unwritten, Position through) {}
 
     private final class ClusterStream implements StreamReplies.Source<Sent> {
 
         private final RequestContext request;
+        private final ClientConnection connection;
 
-        private ClusterStream(RequestContext request) {
+        private ClusterStream(RequestContext request, ClientConnection connection) {
             this.request = request;
+            this.connection = connection;
         }
 
         @Override
@@ -97,9 +109,8 @@ class ClusterStreamController {
         }
 
         private Result<Sent> changes(Position after, int limit) {
-            var cluster = new ClusterMapper(settings, coordinator.status()).cluster();
-            return events.changes(after, limit, request) instanceof Result.Ok<List<Event>> ok
-                    ? new Result.Ok<>(new Sent(new ClusterChanges(cluster, ok.body()), ok.position()), ok.position())
+            return events.changes(after, limit, request) instanceof Result.Ok<List<StampedEvent>> ok
+                    ? new Result.Ok<>(new Sent(new ArrayList<>(ok.body()), ok.position()), ok.position())
                     : node.overloaded();
         }
 
@@ -118,8 +129,11 @@ class ClusterStreamController {
 
         @Override
         public void write(Sent news, OutputStream client) throws IOException {
-            String event = "event: cluster\ndata: " + mapper.writeValueAsString(news.body()) + "\n\n";
-            client.write(event.getBytes(StandardCharsets.UTF_8));
+            var cluster = new ClusterMapper(settings, coordinator.status()).cluster();
+            var body = new ClusterChanges(cluster, events.mapper().events(news.unwritten()));
+            long bytes = EventSize.ofAll(news.unwritten());
+            news.unwritten().clear();
+            unread.write(connection, bytes, () -> StreamReplies.write("event: cluster", body, mapper, client));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.server.rest.event;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.EventPage;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.EventId;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
@@ -85,10 +86,8 @@ class EventFormats {
     /** Writes a page of events. */
     Function<Result.Ok<EventBatch>, Reply> ofMany(HttpServletRequest request) {
         return switch (format(request)) {
-            case JSON -> found -> new Reply.Plain(new Result.Ok<>(
-                    new EventPage(events.events(found.body().events()), found.body().next()),
-                    found.position(),
-                    found.known()));
+            case JSON -> found -> formatted(found, "application/json", client -> json.writeValue(
+                    client, new EventPage(events.events(found.body().events()), found.body().next())));
             case CLOUD_EVENTS -> found -> formatted(found, MediaTypes.CLOUD_EVENTS, client -> json.writeValue(
                     client, found.body().events().stream().map(this::cloudEvent).iterator()));
             case SHIVIZ -> found -> formatted(found, "text/plain;charset=utf-8", client -> {
@@ -100,8 +99,7 @@ class EventFormats {
     }
 
     private static Reply formatted(Result.Ok<EventBatch> found, String type, Reply.Stream body) {
-        return new Reply.Formatted(body, StampedEvent.dataBytes(found.body().events()), type, found.position(),
-                found.known());
+        return new Reply.Formatted(body, EventSize.ofAll(found.body().events()), type, found.position(), found.known());
     }
 
     private static Format format(HttpServletRequest request) {

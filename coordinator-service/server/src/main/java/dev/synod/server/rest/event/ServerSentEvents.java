@@ -1,6 +1,7 @@
 package dev.synod.server.rest.event;
 
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.event.EventSize;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.UnreadAnswers;
@@ -45,7 +46,7 @@ final class ServerSentEvents {
 
     /** Writes the events, and removes each from the queue. */
     void write(Queue<StampedEvent> news, ClientConnection connection, OutputStream client) throws IOException {
-        unread.write(connection, StampedEvent.dataBytes(news), () -> {
+        unread.write(connection, EventSize.ofAll(news), () -> {
             for (var event = news.poll(); event != null; event = news.poll()) {
                 if (event.dataBytes() > LARGE) {
                     spell(event, client);

@@ -5,7 +5,6 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.ProblemType.Happened;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.event.Event;
-import dev.synod.api.event.EventPage;
 import dev.synod.api.event.Neighbours;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Deferred;
@@ -136,7 +135,6 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         return switch (reply) {
             case Reply.Formatted formatted -> formatted.bytes();
             case Reply.File file -> file.bytes().length;
-            case Reply.Plain(Result.Ok<?> ok) when ok.body() instanceof EventPage page -> size(page.events());
             case Reply.Plain(Result.Ok<?> ok) when ok.body() instanceof Neighbours near -> size(near.events());
             case Reply.Plain _, Reply.Created _, Reply.Streamed _ -> 0;
         };
