@@ -107,15 +107,20 @@ public final class ElectionService {
         var consistency = request.consistency(fields);
         fields.check();
         long waitEnds = request.waiter().nanos() + waitAtMost.toNanos();
-        var now = node.read(consistency, state -> state.election(name.orElseThrow()), request);
-        if (!(now instanceof Answer.Done<ElectionView> seen)
-                || waitAtMost.isZero()
-                || after.filter(last -> seen.value().position().isAfter(last)).isPresent()) {
-            return node.result(now, request, ElectionService::result);
-        }
-        var left = Duration.ofNanos(Math.max(0, waitEnds - request.waiter().nanos()));
-        return nextChange(seen.value().name(), after.orElse(seen.value().position()), left, request);
+        var now = node.read(consistency, state -> {
+            var view = state.election(name.orElseThrow());
+            boolean isDue = waitAtMost.isZero() || after.filter(view.position()::isAfter).isPresent();
+            return new Seen(view.position(), isDue ? Optional.of(view) : Optional.empty());
+        }, request);
+        return node.result(now, request, (seen, position) -> seen.answer().map(view -> result(view, position))
+                .orElseGet(() -> {
+                    var left = Duration.ofNanos(Math.max(0, waitEnds - request.waiter().nanos()));
+                    return nextChange(name.orElseThrow(), after.orElse(seen.changed()), left, request);
+                }));
     }
+
+    /** @param answer empty if the request waits: it must not keep all candidates meanwhile */
+    private record Seen(Position changed, Optional<ElectionView> answer) {}
 
     private Result<Election> nextChange(
             ElectionName election, Position after, Duration wait, RequestContext request) {

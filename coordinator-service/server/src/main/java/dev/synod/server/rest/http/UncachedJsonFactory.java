@@ -8,6 +8,7 @@ import tools.jackson.core.json.ByteSourceJsonBootstrapper;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.sym.ByteQuadsCanonicalizer;
 import tools.jackson.core.sym.CharsToNameCanonicalizer;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
  * Makes parsers that forget the field names which they have read. Jackson would keep thousands of them, of any length,
@@ -19,11 +20,17 @@ public final class UncachedJsonFactory extends JsonFactory {
 
     private static final int SMALL_BYTES = 2 << 10;
     private static final int MOST_NAMES = 128;
+    private static final int MOST_POOLED = 32;
 
     private transient volatile Names shared = newNames();
 
     /** @param chars for other encodings than UTF-8 */
     private record Names(ByteQuadsCanonicalizer bytes, CharsToNameCanonicalizer chars) {}
+
+    /** Jackson's own pool would keep buffers for as many bodies as were ever open at once, up to 150 KB for each. */
+    public UncachedJsonFactory() {
+        super(JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(MOST_POOLED)));
+    }
 
     private Names newNames() {
         return new Names(ByteQuadsCanonicalizer.createRoot(), CharsToNameCanonicalizer.createRoot(this));
