@@ -66,7 +66,9 @@ public final class NodeLoop implements AutoCloseable {
             var stopwatch = stopwatch();
             while (!closing) {
                 turn(stopwatch);
-                node.sleep();
+                if (!closing) { // a wait within the turn may have used up the wake-up
+                    node.sleep();
+                }
             }
         } catch (Throwable cause) {
             ended.accept(cause);

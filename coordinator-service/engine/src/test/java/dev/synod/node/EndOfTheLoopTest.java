@@ -28,6 +28,7 @@ class EndOfTheLoopTest {
         private final Thread test = Thread.currentThread();
         private volatile Thread loop = test;
         private volatile Runnable onRead = () -> {};
+        private volatile Runnable onReadInLoop = () -> {};
 
         @Override
         public long nanos() {
@@ -35,6 +36,7 @@ class EndOfTheLoopTest {
                 onRead.run();
             } else {
                 loop = Thread.currentThread();
+                onReadInLoop.run();
             }
             return System.nanoTime();
         }
@@ -45,16 +47,41 @@ class EndOfTheLoopTest {
         }
     }
 
-    /** The end answers requests from the state that the turn changes, and afterwards the journal is closed. */
-    @Test
-    void itWaitsForATurnInAnotherThread() {
-        var clock = new ObservedClock();
-        var pace = new NodeSettings.Pace(Duration.ofSeconds(100), Duration.ofSeconds(400)); // no turn by itself
+    private final ObservedClock clock = new ObservedClock();
+    private final Node node = withoutTurnsOfItsOwn(clock);
+    private final NodeLoop loop = new NodeLoop(node, failure -> {});
+
+    private static Node withoutTurnsOfItsOwn(NodeClock clock) {
+        var pace = new NodeSettings.Pace(Duration.ofSeconds(100), Duration.ofSeconds(400));
         var settings = NodeSettings.founding(
                 new NodeId(1), Founders.addresses(3), pace, NodeSettings.Limits.STANDARD);
         var ports = new NodePorts(new ReplayableJournal(), (to, message) -> {}, clock, bound -> 0, Runnable::run);
-        var node = new Node(settings, ports);
-        var loop = new NodeLoop(node, failure -> {});
+        return new Node(settings, ports);
+    }
+
+    /** A turn that waits for a lock or a sync uses up the wake-up that was meant for the sleep after it. */
+    @Test
+    void itDoesNotSleepAfterATurnDuringWhichItWasClosed() throws InterruptedException {
+        var closing = Thread.ofPlatform().daemon().unstarted(loop::close);
+        clock.onReadInLoop = () -> {
+            clock.onReadInLoop = () -> {};
+            closing.start();
+            while (closing.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            LockSupport.parkNanos(1);
+        };
+        loop.startAsDaemon();
+        while (closing.getState() == Thread.State.NEW) {
+            Thread.onSpinWait();
+        }
+
+        assertThat(closing.join(Duration.ofSeconds(10))).isTrue();
+    }
+
+    /** The end answers requests from the state that the turn changes, and afterwards the journal is closed. */
+    @Test
+    void itWaitsForATurnInAnotherThread() {
         var hasEnded = new CompletableFuture<Boolean>();
         clock.onRead = () -> {
             if (!hasEnded.isDone()) {
