@@ -139,11 +139,16 @@ public final class AbandonedRuns {
         public void run() {
             on(Thread.currentThread());
             try {
+                var bounds = new TopicBounds(events.get(), TOPIC);
                 if (sequence == 0) {
-                    sequence = beforeRecentRuns(new TopicBounds(events.get(), TOPIC).latest(() -> reading == this));
+                    begin(bounds);
                 }
                 while (reading == this) {
+                    long before = sequence;
                     sequence = readAfter(sequence, unclaimed, backoff);
+                    if (sequence == before && !bounds.hasReached(sequence)) { // restored, or installed again
+                        begin(bounds);
+                    }
                 }
             } catch (RuntimeException unreachable) {
                 if (reading == this) {
@@ -152,6 +157,11 @@ public final class AbandonedRuns {
             } finally {
                 on(null);
             }
+        }
+
+        private void begin(TopicBounds bounds) {
+            unclaimed.clear();
+            sequence = beforeRecentRuns(bounds.latest(() -> reading == this));
         }
 
         private void readLater(RuntimeException failure) {

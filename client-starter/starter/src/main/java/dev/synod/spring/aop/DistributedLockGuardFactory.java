@@ -5,11 +5,17 @@ import dev.synod.client.LockOptions;
 import dev.synod.client.LockOptions.Mode;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
+import dev.synod.spring.OncePerCluster;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Creates the guards of methods with {@link DistributedLock}. */
 final class DistributedLockGuardFactory implements MethodGuardFactory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DistributedLockGuardFactory.class);
 
     private final LockSource.Context context;
 
@@ -25,13 +31,22 @@ final class DistributedLockGuardFactory implements MethodGuardFactory {
         }
         var name = context.texts().name(annotation.name(), method);
         AnnotationTexts.requireNotReserved(name.toString(), method);
-        var source = new LockSource(
-                name,
-                options(annotation, method),
-                context.texts().duration("waitAtMost", annotation.waitAtMost(), method),
-                context);
+        var options = options(annotation, method);
+        var wait = context.texts().duration("waitAtMost", annotation.waitAtMost(), method);
+        warnOfLostRepeats(method, options.lockDelay(), wait);
+        var source = new LockSource(name, options, wait, context);
         return new InvocationRules(annotation.otherwise(), annotation.fallback(), annotation.whenLost(), HeldLock.class)
                 .guard(method, target, source);
+    }
+
+    /** The same expiry abandons a run and begins the delay. The next attempt would end without the lock. */
+    private static void warnOfLostRepeats(Method method, Duration delay, Duration wait) {
+        var job = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
+        if (job != null && job.maxAttempts() > 1 && !delay.isZero() && delay.compareTo(wait) >= 0) {
+            LOG.warn(
+                    "{} is not repeated if its process dies. Set a waitAtMost that is longer than its lockDelay",
+                    MisusedAnnotationException.named(method));
+        }
     }
 
     private LockOptions options(DistributedLock annotation, Method method) {

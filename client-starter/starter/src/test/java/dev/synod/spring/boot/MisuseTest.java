@@ -144,6 +144,13 @@ class MisuseTest {
                 .doesNotContain("MisuseTest$Books");
     }
 
+    @Test
+    void aJobWhoseRepeatCannotOutwaitItsLockDelayIsToldOf(CapturedOutput output) {
+        runner().withBean(DelayedJobs.class).run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output).containsOnlyOnce("lockDelay").contains("MisuseTest$DelayedJobs.impatient() is not repeated");
+    }
+
     static ApplicationContextRunner runner() {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
@@ -440,6 +447,18 @@ class MisuseTest {
         @Scheduled(cron = "0 0 2 * * *")
         @Retryable
         public void run() {}
+    }
+
+    static class DelayedJobs {
+        @OncePerCluster("impatient")
+        @Scheduled(cron = "0 0 2 * * *")
+        @DistributedLock(name = "reports", lockDelay = "30s")
+        public void impatient() {}
+
+        @OncePerCluster("patient")
+        @Scheduled(cron = "0 0 2 * * *")
+        @DistributedLock(name = "reports", lockDelay = "30s", waitAtMost = "40s")
+        public void patient() {}
     }
 
     static class RetriedLocked {

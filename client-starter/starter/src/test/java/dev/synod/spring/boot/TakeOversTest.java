@@ -93,6 +93,21 @@ class TakeOversTest {
         });
     }
 
+    /** After a restore, or in a new cluster. Its events would be ignored until there are as many as before. */
+    @Test
+    void aTopicThatHasBecomeShorterIsReadAgain() {
+        told.archived = 5_000_000;
+
+        with(() -> {
+            assertThat(told.firstPoll.orTimeout(30, TimeUnit.SECONDS).join()).isPositive();
+            told.archived = 0;
+
+            told.abandoned("nightly", now);
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
+        });
+    }
+
     @Test
     void aRunThatAnotherTookIsNotRunHere() {
         with(() -> {
@@ -245,16 +260,17 @@ class TakeOversTest {
     private static final class Told implements Events {
 
         private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Event> none = new LinkedBlockingQueue<>();
         private final CompletableFuture<Long> firstPoll = new CompletableFuture<>();
-        private long archived;
-        private long sequence;
+        private volatile long archived;
+        private volatile long sequence;
         private volatile boolean isForbidden;
 
         void abandoned(String job, Instant firing) {
             add("run.abandoned", job, firing, 1);
         }
 
-        void add(String type, String job, Instant firing, int attempt) {
+        synchronized void add(String type, String job, Instant firing, int attempt) {
             var run = Map.of("job", job, "firing", firing.toString(), "attempt", attempt, "maxAttempts", 3);
             events.add(event(++sequence, type, job, run));
         }
@@ -285,12 +301,13 @@ class TakeOversTest {
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
             }
             if (wait.isZero()) {
-                return after < archived ? List.of(event(after + 1, "run.finished", "old", Map.of())) : List.of();
+                boolean exists = after < Math.max(archived, sequence);
+                return exists ? List.of(event(after + 1, "run.finished", "old", Map.of())) : List.of();
             }
             firstPoll.complete(after);
             try {
-                return Optional.ofNullable(events.poll(50, TimeUnit.MILLISECONDS)).stream()
-                        .toList();
+                var next = (after > sequence ? none : events).poll(50, TimeUnit.MILLISECONDS);
+                return Optional.ofNullable(next).stream().toList();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return List.of();
