@@ -28,7 +28,8 @@ import org.springframework.core.annotation.AliasFor;
  * and write {@code locks.acquire(name, wait).use(block)} inside {@code withContext(Dispatchers.IO)}.
  *
  * <p>If the caller has a transaction, the lock is held until that has ended too. Calls inside the method, and later
- * calls in the same transaction, share the lock. They do not wait for their own thread.
+ * calls in the same transaction, share the lock. They do not wait for their own thread. But a publisher continues in
+ * another thread when it has ended. So a retry or a later call in its chain shares nothing with a caller that blocks.
  *
  * <p>As with any reentrant lock, that includes callbacks which the method runs in its thread. If it completes a future
  * or emits to a sink, calls of those who waited for that can enter the lock beside it. So do that after the method has

@@ -8,7 +8,8 @@ public interface Jobs {
 
     /**
      * Runs a job of this application now, in this process, as a run of its own. Its firing is the current time. Returns
-     * when the run is over; if the method has {@code @Async}, at once. Exceptions of the method are passed on.
+     * when the run is over; if the method is {@code void} and has {@code @Async}, at once. Exceptions of the method are
+     * passed on. With {@code @Async}, a refusal is not reported.
      *
      * @param job the name of the job, as in {@link OncePerCluster#value}
      * @throws IllegalArgumentException if the application has no such job
@@ -23,6 +24,10 @@ public interface Jobs {
      * Other processes do not wait for it. If the task throws, or if its process dies, the next call after the end of
      * that process runs it again. That also holds if the caller's transaction does not commit, or if the session
      * ends before Synod has heard of the success. That transaction fails if the run is lost when its commit begins.
+     *
+     * <p>Use few names, never one for each user or order. The cluster remembers about 100,000 former jobs, and once it
+     * has forgotten one, it runs no new task any more. A task whose job was deleted does not run again either, even if
+     * it has never succeeded.
      *
      * @param name a name in the namespace of the jobs
      * @return whether the task ran in this call. False does not mean that the task is done: it may still be running, or
