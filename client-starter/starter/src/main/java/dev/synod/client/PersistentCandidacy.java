@@ -35,7 +35,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private Optional<Attempt> attempt = Optional.empty();
     private volatile boolean isWithdrawn;
 
-    /** The last refusal in the log, which is repeated only if it changes. */
+    /** The last refusal or Error in the log, which is repeated only if it changes. */
     private volatile String refusal = "";
 
     private volatile Optional<Lead> lead = Optional.empty();
@@ -206,7 +206,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
             } else {
                 afterwards(mine);
             }
-        } catch (RuntimeException | Error e) { // if this loop ended, the candidate could lead without knowing it
+        } catch (RuntimeException | VirtualMachineError e) { // else the candidate could lead without knowing it
             if (SessionKeeper.hasEnded(e)) {
                 context.keeper.ended(mine.active);
             } else if (isCurrent(mine)) {
@@ -221,7 +221,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
     /** Without the exceptions of other libraries, whose messages may contain secrets. */
     private void report(Throwable failure) {
         var said = SessionKeeper.describe(failure);
-        boolean isNew = failure instanceof SynodException.Refused && !said.equals(refusal);
+        boolean isNew = (failure instanceof SynodException.Refused || failure instanceof Error)
+                && !said.equals(refusal);
         refusal = isNew ? said : refusal;
         LOG.atLevel(isNew ? Level.WARN : Level.DEBUG)
                 .log("a request about the election {} failed and is repeated: {}", election, said);

@@ -39,7 +39,9 @@ final class SessionCloser {
 
     /** Closes the session even if a report fails. */
     void reportAndClose(ActiveSession over) {
-        report(over);
+        if (!report(over)) {
+            LOG.warn("Synod has not heard how a run of the session {} ended, so it may run again", over.session());
+        }
         close(over);
     }
 
@@ -49,7 +51,7 @@ final class SessionCloser {
             try {
                 report.run();
             } catch (RuntimeException e) {
-                LOG.warn("the outcome of a run is not confirmed, so it may run again: {}", SessionKeeper.describe(e));
+                LOG.debug("the report of a run failed: {}", SessionKeeper.describe(e));
             }
         }
         return over.outcomes().isEmpty();

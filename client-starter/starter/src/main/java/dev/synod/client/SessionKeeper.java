@@ -242,7 +242,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             var session = client.open(request, UUID.randomUUID().toString());
             // If that took long, the session could already be over when counted from the first request.
             begin(wanted, session, timers.nanos() - sent < settings.ttl().toNanos() / 3 ? sent : renew(session.id()));
-        } catch (RuntimeException | Error e) { // an Error may pass too, such as a lack of threads
+        } catch (RuntimeException | VirtualMachineError e) { // a lack of memory or threads may pass too
             lastFailure = describe(e);
             firstAnswer.complete(true);
             LOG.debug("no session yet: {}", lastFailure);
@@ -326,7 +326,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 removals.forEach(removal -> executor.execute(() -> removeQuietly(removal)));
             }
             keepAliveAfter(kept, sent + settings.ttl().toNanos() / 3);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | VirtualMachineError e) {
             lastFailure = describe(e);
             hasKeepAliveFailed = true;
             if (hasEnded(e)) {

@@ -22,6 +22,7 @@ public final class SessionRuns implements Runs {
     private static final Logger LOG = LoggerFactory.getLogger(SessionRuns.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration WATCH_EVERY = Duration.ofSeconds(30);
+    private static final int MOST_WATCHES = 20;
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
     private static final String SESSION_LOST = "this process lost its session while it claimed a run of ";
@@ -113,20 +114,22 @@ public final class SessionRuns implements Runs {
 
     private void noteUnanswered(ActiveSession active, Named named, ClaimOptions claim) {
         if (unanswered.add(named) && !claim.overlap()) {
-            watchLater(active, named);
+            watchLater(active, named, MOST_WATCHES);
         }
     }
 
-    private void watchLater(ActiveSession active, Named late) {
-        timers.after(WATCH_EVERY, () -> executor.execute(() -> watch(active, late)));
+    private void watchLater(ActiveSession active, Named late, int times) {
+        if (times > 0) {
+            timers.after(WATCH_EVERY, () -> executor.execute(() -> watch(active, late, times)));
+        }
     }
 
     /** This process may never claim the job again, for example because it no longer leads. */
-    private void watch(ActiveSession active, Named late) {
+    private void watch(ActiveSession active, Named late, int times) {
         if (!active.isAlive() || !unanswered.contains(late)) {
             return;
         }
-        watchLater(active, late);
+        watchLater(active, late, times - 1);
         SessionKeeper.removeQuietly(() -> client.run(late.job, late.firing).ifPresent(run -> {
             if (run.state() == Run.State.claimed) {
                 endLateRun(new Named(run.session(), late.job, late.firing), run.fencingToken());

@@ -232,6 +232,15 @@ class SessionRunsTest {
         assertThat(client.asked).containsExactly("read the run", "read the run");
     }
 
+    @Test
+    void aRunThatNobodyHasClaimedIsLookedForOnlyForTenMinutes() {
+        loseTheAnswerOfAClaim(false);
+
+        timers.advance(Duration.ofHours(1));
+
+        assertThat(client.asked).hasSize(20).containsOnly("read the run");
+    }
+
     /** As with {@code Jobs.once}, whose caller may try again. */
     @Test
     void anUnnoticedClaimThatStopsNoOtherRunIsKept() {

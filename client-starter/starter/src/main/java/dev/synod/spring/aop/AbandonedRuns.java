@@ -150,7 +150,7 @@ public final class AbandonedRuns {
                         begin(bounds);
                     }
                 }
-            } catch (RuntimeException unreachable) {
+            } catch (RuntimeException | VirtualMachineError unreachable) {
                 if (reading == this) {
                     readLater(unreachable);
                 }
@@ -164,7 +164,7 @@ public final class AbandonedRuns {
             sequence = beforeRecentRuns(bounds.latest(() -> reading == this));
         }
 
-        private void readLater(RuntimeException failure) {
+        private void readLater(Throwable failure) {
             boolean isForbidden =
                     failure instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
             if (isForbidden && !hasWarned) {
