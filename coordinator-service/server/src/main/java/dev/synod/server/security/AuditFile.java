@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ final class AuditFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
     private static final int QUEUE = 8_192;
+    private static final int MOST_WAITING_CHARACTERS = 4_000_000;
 
     /** The writer rests after it has written. Waking it for each line would cost more than writing the line. */
     private static final Duration REST = Duration.ofMillis(10);
@@ -53,6 +55,7 @@ final class AuditFile implements AutoCloseable {
     private final ContextBase context = new ContextBase();
     private final CountingAppender written = new CountingAppender();
     private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(QUEUE);
+    private final Semaphore characters = new Semaphore(MOST_WAITING_CHARACTERS);
     private final Thread writer = Thread.ofPlatform().name("synod-audit").daemon().unstarted(this::writeUntilClosed);
     private final AtomicLong lost = new AtomicLong();
     private final AtomicLong reported = new AtomicLong(System.nanoTime() - REPORT_EVERY);
@@ -109,7 +112,10 @@ final class AuditFile implements AutoCloseable {
     }
 
     private void add(String line) {
-        if (!waiting.offer(line)) {
+        if (!characters.tryAcquire(line.length())) {
+            lose(1);
+        } else if (!waiting.offer(line)) {
+            characters.release(line.length());
             lose(1);
         }
     }
@@ -133,6 +139,7 @@ final class AuditFile implements AutoCloseable {
         for (var line = first; line != null; ) {
             batch.add(line);
             length += line.length();
+            characters.release(line.length());
             line = waiting.poll();
             if (line == null || length >= BATCH) {
                 written.appendAll(batch);

@@ -1,5 +1,6 @@
 package dev.synod.server.security;
 
+import dev.synod.coordination.MultiHoldView;
 import dev.synod.server.rest.connection.DirectFilter;
 import dev.synod.server.rest.http.ApiPaths;
 import jakarta.servlet.FilterChain;
@@ -31,6 +32,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
     private static final String STREAM = "/stream";
     private static final String FORWARDED_FOR = "X-Forwarded-For";
     private static final int LONGEST_PATH = 500;
+    private static final int LONGEST_NAME = 200;
 
     private final transient JsonMapper mapper;
     private final transient Optional<AuditFile> file;
@@ -129,8 +131,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         }
         line.put("from", request.getRemoteAddr());
         line.put("method", request.getMethod());
-        String path = request.getRequestURI();
-        line.put("path", path.substring(0, Math.min(LONGEST_PATH, path.length())));
+        line.put("path", cut(request.getRequestURI(), LONGEST_PATH));
         operation(request).ifPresent(operation -> {
             line.put("operation", operation.toString());
             line.put("names", names(operation, request));
@@ -143,6 +144,10 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         file.ifPresent(isStranger ? written -> written.writeOfStranger(text) : written -> written.write(text));
     }
 
+    private static String cut(String text, int longest) {
+        return text.substring(0, Math.min(longest, text.length()));
+    }
+
     private static Optional<Operation> operation(HttpServletRequest request) {
         return request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE) instanceof HandlerMethod endpoint
                 ? Optional.ofNullable(endpoint.getMethodAnnotation(RequiresRight.class)).map(RequiresRight::value)
@@ -151,7 +156,10 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
 
     private static List<?> names(Operation operation, HttpServletRequest request) {
         if (request.getAttribute(NAMES) instanceof List<?> names) {
-            return names;
+            return names.stream()
+                    .limit(MultiHoldView.MOST_LOCKS)
+                    .map(name -> cut(name.toString(), LONGEST_NAME))
+                    .toList();
         }
         return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
                         && variables.get(operation.kind().one()) instanceof String name

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,17 @@ class AuditTest {
         assertThat(line.path("names").toString()).isEqualTo("[\"shop.b\",\"audit\"]");
         assertThat(line.path("allowed").booleanValue()).isFalse();
         assertThat(line.path("caller").asString()).isEqualTo("shop");
+    }
+
+    /** Otherwise a few invalid requests could push all older lines out of the log. */
+    @Test
+    void cutsNamesThatCannotBeValid() {
+        var locks = Collections.nCopies(100, "{\"lock\":\"" + "n".repeat(5_000) + "\"}");
+        http.send(with(SECRET, json(http.to("/v1/holds/huge"), "PUT", "{\"locks\":" + locks + "}")));
+
+        assertThat(line("/v1/holds/huge").path("names").values())
+                .hasSize(64)
+                .allSatisfy(name -> assertThat(name.asString()).hasSize(200));
     }
 
     @Test

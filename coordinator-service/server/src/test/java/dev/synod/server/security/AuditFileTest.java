@@ -2,6 +2,7 @@ package dev.synod.server.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -144,6 +145,23 @@ class AuditFileTest {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** As while its disk hangs. */
+    @Test
+    void keepsFewLongLinesWaiting() throws IOException {
+        var path = directory.resolve("audit.jsonl");
+        var settings = new AuditSettings(Optional.of(path), true, DataSize.ofGigabytes(1), Duration.ofDays(2));
+        var line = "x".repeat(20_000);
+        try (var file = new AuditFile(path, settings)) {
+            IntStream.range(0, 1_000).forEach(_ -> file.write(line));
+            assertThat(file.lost()).isEqualTo(800);
+
+            file.startWriting();
+            await().until(() -> Files.size(path) > 199L * line.length());
+            file.write(line);
+            assertThat(file.lost()).as("there is room again").isEqualTo(800);
         }
     }
 
