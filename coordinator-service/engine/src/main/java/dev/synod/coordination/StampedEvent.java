@@ -34,13 +34,4 @@ public record StampedEvent(
     public int dataBytes() {
         return content instanceof EventContent.Json own ? own.bytes().length : 0;
     }
-
-    /** The sum of {@link #dataBytes()}. */
-    public static long dataBytes(Iterable<StampedEvent> events) {
-        long bytes = 0;
-        for (var event : events) {
-            bytes += event.dataBytes();
-        }
-        return bytes;
-    }
 }

@@ -93,10 +93,10 @@ public final class Problems {
                 fields);
     }
 
-    /** As for one lock, with the holders of all the locks, the longest queue, and the longest remaining lock delay. */
+    /** As for one lock, with the first holders of the locks, the longest queue, and the longest lock delay left. */
     static Problem locksUnavailable(List<Occupied> locks) {
         return lockUnavailable(
-                locks.stream().flatMap(lock -> lock.holders().stream()).toList(),
+                locks.stream().flatMap(lock -> lock.holders().stream()).limit(Outcome.MOST_HOLDERS).toList(),
                 locks.stream().mapToInt(Occupied::queueLength).max().orElse(0),
                 locks.stream().flatMap(lock -> lock.withheld().stream()).max(Duration::compareTo));
     }

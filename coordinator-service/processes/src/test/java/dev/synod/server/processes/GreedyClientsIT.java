@@ -35,6 +35,12 @@ class GreedyClientsIT {
     private static final String DATA = "x".repeat(250_000);
     private static final int WITH_CAUSES = 540;
 
+    /** A character that takes four bytes. */
+    private static final String WIDE = "\uD83D\uDE00";
+
+    /** Treats those that read nothing like readers that take just enough to stay. */
+    private static final String PATIENT = "-Dserver.tomcat.connection-timeout=10m";
+
     private final int port = Ports.free();
     private InstanceProcess node = withOption("-Xmx256m");
     private final LeanClient client = new LeanClient(port);
@@ -107,7 +113,7 @@ class GreedyClientsIT {
     @ParameterizedTest
     @ValueSource(strings = {"json", "cloudevents"})
     void thoseThatReadNothingDoNotKeepDeletedCauses(String format) throws IOException {
-        restartWith("-Dserver.tomcat.connection-timeout=10m"); // as for readers that take just enough to stay
+        restartWith(PATIENT);
         for (int round = 0; round < 20; round++) {
             publishCauses();
             beginToRead("/v1/topics/big/events?limit=1000&format=" + format + "&after=" + (WITH_CAUSES + 1) * round);
@@ -120,7 +126,7 @@ class GreedyClientsIT {
     @Test
     void streamsOfTheClusterDoNotKeepTheirFirstEvents() throws IOException {
         restartWith("-Xmx128m");
-        var wide = "\uD83D\uDE00".repeat(250);
+        var wide = WIDE.repeat(250);
         var metadata = IntStream.range(0, 16)
                 .mapToObj(pair -> "\"" + pair + wide + "\":\"" + wide + "\"")
                 .collect(Collectors.joining(","));
@@ -177,6 +183,59 @@ class GreedyClientsIT {
 
         assertThat(client.call("DELETE", "/v1/elections/big/candidates/c0", "").status()).isEqualTo(204);
         assertThat(client.call("GET", "/v1/elections/big", "").body()).doesNotContain("\"c0\"").contains("\"c5999\"");
+    }
+
+    /** Each reader keeps values that the candidates have replaced since: 12 MB. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void thoseThatReadNothingDoNotKeepOldCandidates(boolean transfers) throws Exception {
+        restartWith(PATIENT);
+        var candidate = "{\"ttl\":\"10m\",\"value\":\"" + WIDE.repeat(1_024) + "\"}";
+        for (int round = 0; round < 22; round++) {
+            putAll(3_000, "/v1/elections/big/candidates/", candidate);
+            begun(transfers ? ask("POST", "/v1/elections/big/transfer", "{\"to\":\"c1\"}") : ask("/v1/elections/big"));
+        }
+
+        assertThat(node.isAlive()).isTrue();
+    }
+
+    /** With all holders of 64 locks, one answer could have 17 MB. */
+    @Test
+    void aRefusedHoldOfSeveralLocksNamesFewHolders() throws Exception {
+        var locks = """
+                {"ttl":"10m","locks":[{"lock":"a","mode":"%1$s"},{"lock":"b","mode":"%1$s"}]}""";
+        putAll(100, "/v1/holds/", locks.formatted("shared"));
+
+        var refusal = client.call("PUT", "/v1/holds/mine", locks.formatted("exclusive"));
+
+        assertThat(refusal.status()).isEqualTo(409);
+        assertThat(refusal.body().split("\"hold\":", -1)).hasSize(100 + 1);
+    }
+
+    /** Each reader gets a copy of its own from the database. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manyThatReadNothingTakeTurnsAtTheArchive(boolean hasCauses) throws IOException {
+        restartWith("-Dsynod.archive.url=h2");
+        for (int round = 0; round < 4; round++) {
+            if (hasCauses) {
+                publishCauses();
+            } else {
+                publish(32);
+            }
+        }
+        var page = "/v1/topics/big/events?after=0&limit=1000";
+        for (int warming = 0; warming < 20; warming++) {
+            assertThat(client.call("GET", page, "").status()).isEqualTo(200);
+        }
+
+        for (int reader = 0; reader < 150; reader++) {
+            ask(page);
+        }
+
+        for (var reader : readers) {
+            assertThat(reader.getInputStream().readNBytes(12)).asString().isIn("HTTP/1.1 200", "HTTP/1.1 503");
+        }
     }
 
     /** Each answer names 50,000 sessions with long names. */
@@ -265,13 +324,19 @@ class GreedyClientsIT {
     /** Returns the first id in the answer. */
     private String create(String path, String body) throws IOException {
         var answer = client.call("POST", path, body);
+        while (answer.status() == 503 && answer.body().contains("not archived yet")) { // until the test's time is over
+            answer = client.call("POST", path, body);
+        }
         assertThat(answer.status()).as(answer.body()).isEqualTo(201);
         return answer.body().split("\"id\":\"|\",", 3)[1];
     }
 
     /** Reads only the status of the answer. */
     private Socket beginToRead(String path) throws IOException {
-        var socket = ask(path);
+        return begun(ask(path));
+    }
+
+    private Socket begun(Socket socket) throws IOException {
         var in = socket.getInputStream();
         var status = new String(in.readNBytes(12), StandardCharsets.US_ASCII);
         if (!status.equals("HTTP/1.1 200")) {
@@ -282,12 +347,18 @@ class GreedyClientsIT {
     }
 
     private Socket ask(String path) throws IOException {
+        return ask("GET", path, "");
+    }
+
+    private Socket ask(String method, String path, String json) throws IOException {
         var socket = new Socket();
         readers.add(socket);
         socket.setReceiveBufferSize(64 << 10);
         socket.setSoTimeout((int) Duration.ofSeconds(30).toMillis());
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        var request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        var request = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n"
+                + (json.isEmpty() ? "" : "Content-Type: application/json\r\nContent-Length: " + json.length() + "\r\n")
+                + "\r\n" + json;
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }

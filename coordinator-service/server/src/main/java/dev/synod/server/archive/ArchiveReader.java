@@ -3,6 +3,7 @@ package dev.synod.server.archive;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
@@ -33,7 +34,7 @@ public final class ArchiveReader {
     /** Rows per query. Each may have 256 KiB, is in memory three times, and several clients read at once. */
     private static final int AT_ONCE = 16;
 
-    /** With so many bytes of data, a page ends. */
+    /** With so many bytes of events, a page ends. */
     private static final long LARGE = 2L << 20;
 
     private static final long MOST_OF_EFFECTS = 16L << 20;
@@ -119,7 +120,7 @@ public final class ArchiveReader {
     }
 
     private static boolean isLarge(List<StampedEvent> events) {
-        return StampedEvent.dataBytes(events) >= LARGE;
+        return EventSize.ofAll(events) >= LARGE;
     }
 
     /** Those of the given events that are archived. */
@@ -147,7 +148,7 @@ public final class ArchiveReader {
         var all = matching(EventFilter.ALL).and(naming);
         var found = new ArrayList<StampedEvent>();
         var rest = all;
-        for (int left = limit; left > 0 && StampedEvent.dataBytes(found) < MOST_OF_EFFECTS; left -= AT_ONCE) {
+        for (int left = limit; left > 0 && EventSize.ofAll(found) < MOST_OF_EFFECTS; left -= AT_ONCE) {
             var some = read(rest, BY_LEDGER, Math.min(AT_ONCE, left));
             for (var later : some) {
                 var stamp = later.stamp();

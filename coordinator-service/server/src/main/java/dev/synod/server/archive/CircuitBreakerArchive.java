@@ -1,6 +1,7 @@
 package dev.synod.server.archive;
 
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
@@ -16,10 +17,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +53,12 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     /** One connection is the writer's. */
     private static final int READERS =
             Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_FOR_A_READER, 1, ArchiveDatabase.CONNECTIONS - 1);
+
+    /**
+     * How many bytes of pages one reader's turn may hand out in a second. Each client gets a copy of its own, and has a
+     * second before it can be disconnected for not reading. So all turns together fill at most an eighth of the heap.
+     */
+    private static final long BYTES_PER_SECOND = Runtime.getRuntime().maxMemory() / 8 / READERS;
 
     private final ArchiveSettings settings;
     private final Function<StampedEvent, String> json;
@@ -105,13 +114,26 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
      * @throws ArchiveUnavailableException if the database fails, is not open yet, or has too many readers
      */
     public <T> T ask(Function<ArchiveReader, T> question) {
+        return ask(question, _ -> 0);
+    }
+
+    /** @param bytes what the answer takes; its turn is free again after the time that so many bytes are worth */
+    private <T> T ask(Function<ArchiveReader, T> question, ToLongFunction<T> bytes) {
         var open = archive.filter(_ -> isOwn)
                 .orElseThrow(() -> new ArchiveUnavailableException("the archive is not open yet"));
         awaitTurn();
+        long millis = 0;
         try {
-            return guarded(() -> question.apply(open.reader()));
+            var answer = guarded(() -> question.apply(open.reader()));
+            millis = bytes.applyAsLong(answer) * 1_000 / BYTES_PER_SECOND;
+            return answer;
         } finally {
-            readers.release();
+            if (millis == 0) {
+                readers.release();
+            } else {
+                CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(readers::release);
+            }
         }
     }
 
@@ -130,7 +152,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     @Override
     public Page page(TopicName topic, long after, EventFilter filter, int limit) {
-        return ask(reader -> reader.excerpt(topic, after, filter, limit));
+        return ask(reader -> reader.excerpt(topic, after, filter, limit), page -> EventSize.ofAll(page.events()));
     }
 
     @Override

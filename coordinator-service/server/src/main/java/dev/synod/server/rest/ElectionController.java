@@ -9,6 +9,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
+import dev.synod.server.rest.http.AnswerSize;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.ClientConnection;
@@ -165,9 +166,6 @@ class ElectionController {
             ClientConnection connection)
             implements StreamReplies.Source<ElectionStream.News> {
 
-        /** The most that a candidate keeps in memory, with its value. */
-        private static final long CANDIDATE_BYTES = 1_500;
-
         /**
          * A stream keeps its first and its last news for long, so they lose the election when it is written.
          *
@@ -207,7 +205,7 @@ class ElectionController {
         public void write(News news, OutputStream client) throws IOException {
             var changed = news.unwritten().poll();
             if (changed != null) {
-                unread.write(connection, CANDIDATE_BYTES * changed.candidates().size(), () -> StreamReplies.write(
+                unread.write(connection, AnswerSize.ofBody(changed), () -> StreamReplies.write(
                         "event: leader\nid: " + news.position(), changed, mapper, client));
             }
         }

@@ -4,8 +4,6 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.ProblemType.Happened;
 import dev.synod.api.clock.CausalContext;
-import dev.synod.api.event.Event;
-import dev.synod.api.event.Neighbours;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Deferred;
 import dev.synod.service.Result;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -35,7 +32,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
     private static final String POSITION = "Synod-Position";
 
-    /** About how much memory an answer keeps besides the data of events: that of a long listing. */
+    /** About how much memory an answer keeps besides its {@link AnswerSize}: that of a long listing. */
     private static final long USUAL_BYTES = 1 << 20;
 
     private final JsonMapper mapper;
@@ -100,10 +97,15 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
             ProblemResponses.write(refusal, mapper, response);
         } else if (reply instanceof Reply.Streamed streamed && request.getMethod().equals("HEAD")) {
             write(headersOf(streamed), status, response);
-        } else if (reply instanceof Reply.Streamed || !request.getMethod().equals("GET")) {
-            write(reply, status, response); // streams count their news, and other answers are like their requests
         } else {
-            unread.write(ClientConnection.of(request), USUAL_BYTES + size(reply), () -> write(reply, status, response));
+            // Streams count their news, and most answers to other methods are like their requests.
+            boolean isRead = request.getMethod().equals("GET") && !(reply instanceof Reply.Streamed);
+            long bytes = (isRead ? USUAL_BYTES : 0) + AnswerSize.of(reply);
+            if (bytes == 0) {
+                write(reply, status, response);
+            } else {
+                unread.write(ClientConnection.of(request), bytes, () -> write(reply, status, response));
+            }
         }
     }
 
@@ -129,19 +131,6 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
             }
         });
         return new Reply.Streamed(headers, reply.position(), reply.known());
-    }
-
-    private static long size(Reply reply) {
-        return switch (reply) {
-            case Reply.Formatted formatted -> formatted.bytes();
-            case Reply.File file -> file.bytes().length;
-            case Reply.Plain(Result.Ok<?> ok) when ok.body() instanceof Neighbours near -> size(near.events());
-            case Reply.Plain _, Reply.Created _, Reply.Streamed _ -> 0;
-        };
-    }
-
-    private static long size(List<Event> events) {
-        return events.stream().mapToLong(event -> event.data() instanceof RawJson data ? data.size() : 0).sum();
     }
 
     private void write(Reply reply, int status, HttpServletResponse response) throws IOException {
