@@ -206,7 +206,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
             } else {
                 afterwards(mine);
             }
-        } catch (RuntimeException | VirtualMachineError e) { // else the candidate could lead without knowing it
+        } catch (RuntimeException | Error e) { // if this loop ended, the candidate could lead without knowing it
             if (SessionKeeper.hasEnded(e)) {
                 context.keeper.ended(mine.active);
             } else if (isCurrent(mine)) {
@@ -224,7 +224,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
         boolean isNew = (failure instanceof SynodException.Refused || failure instanceof Error)
                 && !said.equals(refusal);
         refusal = isNew ? said : refusal;
-        LOG.atLevel(isNew ? Level.WARN : Level.DEBUG)
+        var entry = LOG.atLevel(isNew ? Level.WARN : Level.DEBUG);
+        (isNew && failure instanceof Error ? entry.setCause(failure) : entry)
                 .log("a request about the election {} failed and is repeated: {}", election, said);
     }
 

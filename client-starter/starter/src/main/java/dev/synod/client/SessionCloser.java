@@ -40,7 +40,7 @@ final class SessionCloser {
     /** Closes the session even if a report fails. */
     void reportAndClose(ActiveSession over) {
         if (!report(over)) {
-            LOG.warn("Synod has not heard how a run of the session {} ended, so it may run again", over.session());
+            warnOfRepeat(over);
         }
         close(over);
     }
@@ -52,9 +52,16 @@ final class SessionCloser {
                 report.run();
             } catch (RuntimeException e) {
                 LOG.debug("the report of a run failed: {}", SessionKeeper.describe(e));
+                if (e instanceof SynodException.Refused refused && refused.isOver()) {
+                    warnOfRepeat(over);
+                }
             }
         }
         return over.outcomes().isEmpty();
+    }
+
+    private static void warnOfRepeat(ActiveSession over) {
+        LOG.warn("Synod has not recorded how a run of the session {} ended, so it may run again", over.session());
     }
 
     /** Only an expiry begins a lock delay, so a session that had one is left to expire. */

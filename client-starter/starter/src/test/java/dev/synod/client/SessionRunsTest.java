@@ -12,8 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Does one thread of one process have a run, and does its outcome reach the cluster? */
 class SessionRunsTest {
@@ -302,6 +305,25 @@ class SessionRunsTest {
         timers.advance(Duration.ofSeconds(5));
 
         assertThat(client.asked).containsExactly("open s2", "finish succeeded", "close s1");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anOutcomeThatComesTooLateIsWarnedOfOnce(CapturedOutput log) {
+        client.runs.add(() -> run(Run.State.claimed));
+        var claimed = claim().orElseThrow();
+        client.isSilent = true;
+        claimed.succeeded();
+        timers.advance(Duration.ofSeconds(30));
+        assertThat(log).doesNotContain("may run again");
+
+        client.isSilent = false;
+        client.runs.add(() -> {
+            throw ScriptedClient.refused(ProblemType.STALE_FENCING_TOKEN);
+        });
+        timers.advance(Duration.ofSeconds(5));
+
+        assertThat(log).containsOnlyOnce("may run again");
     }
 
     /** For example while the process's token is being replaced. */
