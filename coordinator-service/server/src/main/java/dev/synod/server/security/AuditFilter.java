@@ -134,7 +134,10 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         line.put("path", cut(request.getRequestURI(), LONGEST_PATH));
         operation(request).ifPresent(operation -> {
             line.put("operation", operation.toString());
-            line.put("names", names(operation, request));
+            line.put("names", names(operation, request).stream()
+                    .limit(MultiHoldView.MOST_LOCKS)
+                    .map(name -> cut(name.toString(), LONGEST_NAME))
+                    .toList());
         });
         line.put("allowed", isAllowed);
         line.put("status", status);
@@ -156,10 +159,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
 
     private static List<?> names(Operation operation, HttpServletRequest request) {
         if (request.getAttribute(NAMES) instanceof List<?> names) {
-            return names.stream()
-                    .limit(MultiHoldView.MOST_LOCKS)
-                    .map(name -> cut(name.toString(), LONGEST_NAME))
-                    .toList();
+            return names;
         }
         return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
                         && variables.get(operation.kind().one()) instanceof String name

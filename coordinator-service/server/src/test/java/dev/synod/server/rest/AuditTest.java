@@ -103,6 +103,11 @@ class AuditTest {
         assertThat(line("/v1/holds/huge").path("names").values())
                 .hasSize(64)
                 .allSatisfy(name -> assertThat(name.asString()).hasSize(200));
+
+        var path = "/v1/locks/" + "n".repeat(5_000);
+        http.send(with(SECRET, http.to(path).DELETE()));
+
+        assertThat(line(path.substring(0, 500)).path("names").path(0).asString()).hasSize(200);
     }
 
     @Test
