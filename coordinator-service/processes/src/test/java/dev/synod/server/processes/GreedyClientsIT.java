@@ -324,7 +324,7 @@ class GreedyClientsIT {
     /** Returns the first id in the answer. */
     private String create(String path, String body) throws IOException {
         var answer = client.call("POST", path, body);
-        while (answer.status() == 503 && answer.body().contains("not archived yet")) { // until the test's time is over
+        while (answer.body().contains("not archived yet") && !Thread.currentThread().isInterrupted()) {
             answer = client.call("POST", path, body);
         }
         assertThat(answer.status()).as(answer.body()).isEqualTo(201);

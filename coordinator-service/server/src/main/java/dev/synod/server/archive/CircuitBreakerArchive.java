@@ -56,9 +56,12 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     /**
      * How many bytes of pages one reader's turn may hand out in a second. Each client gets a copy of its own, and has a
-     * second before it can be disconnected for not reading. So all turns together fill at most an eighth of the heap.
+     * second before it can be disconnected for not reading. So all turns together fill about an eighth of the heap.
      */
     private static final long BYTES_PER_SECOND = Runtime.getRuntime().maxMemory() / 8 / READERS;
+
+    /** Those who wait for a turn keep the places of other requests, so they must be far fewer than these. */
+    private static final int MOST_WAITING = 16 * READERS;
 
     private final ArchiveSettings settings;
     private final Function<StampedEvent, String> json;
@@ -139,6 +142,9 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     /** Leaves a connection to the writer. A reader that waits in vain does not count as a failure of the database. */
     private void awaitTurn() {
+        if (readers.getQueueLength() >= MOST_WAITING) {
+            throw new ArchiveUnavailableException("too many readers wait for the archive");
+        }
         long patience = isBreakerClosed() ? ArchiveDatabase.PATIENCE.toMillis() : 0;
         try {
             if (!readers.tryAcquire(patience, TimeUnit.MILLISECONDS)) {

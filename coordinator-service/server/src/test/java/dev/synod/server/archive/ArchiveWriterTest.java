@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +105,23 @@ class ArchiveWriterTest {
                 end.complete("read");
             }
             assertThat(archive.page(Story.topic(1), 0, EventFilter.ALL, 1).events()).isEmpty();
+        }
+    }
+
+    @Test
+    void onlyAFewReadersWaitForATurn() {
+        var end = new CompletableFuture<String>();
+        try (var archive = new CircuitBreakerArchive(own(), Story::json)) {
+            archive.resume(new ScriptedSource().disks, ArchiveStatus.Duty.OURS);
+            var results = Stream.generate(() -> CompletableFuture.supplyAsync(
+                            () -> archive.ask(reader -> end.join()), Thread::startVirtualThread))
+                    .limit(200)
+                    .toArray(CompletableFuture<?>[]::new);
+            try {
+                assertThatThrownBy(CompletableFuture.anyOf(results)::join).hasMessageContaining("readers wait");
+            } finally {
+                end.complete("read");
+            }
         }
     }
 

@@ -14,7 +14,7 @@ public final class AnswerSize {
     /** The most that a candidate takes, with its value. */
     private static final long CANDIDATE = 4_700;
 
-    /** The most that a hold takes, with its names. */
+    /** The most that a hold takes, with its names but without its causal context. */
     private static final long HOLD = 700;
 
     private AnswerSize() {}
