@@ -17,6 +17,7 @@ import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
@@ -26,13 +27,8 @@ import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -137,7 +133,7 @@ class ElectionController {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID);
         var stream = new ElectionStream(
                 elections, mapper, election, last, contexts.of(request), unread, ClientConnection.of(request));
-        return streams.open(stream, elections.overloaded().map(ElectionStream.News::new));
+        return streams.open(stream, elections.overloaded());
     }
 
     @PostMapping(path = "/{election}/transfer", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -164,27 +160,15 @@ class ElectionController {
             RequestContext request,
             UnreadAnswers unread,
             ClientConnection connection)
-            implements StreamReplies.Source<ElectionStream.News> {
-
-        /**
-         * A stream keeps its first and its last news for long, so they lose the election when it is written.
-         *
-         * @param position the client needs only changes after this one
-         */
-        record News(Queue<Election> unwritten, long position) {
-
-            News(Election election) {
-                this(new ArrayDeque<>(List.of(election)), election.position());
-            }
-        }
+            implements StreamReplies.Source {
 
         @Override
         public Result<News> begin() {
             var now = elections.election(election, request);
             if (now instanceof Result.Ok<Election> ok && hasSeen(ok.body().position(), ok.position().number())) {
-                return now.map(_ -> new News(new ArrayDeque<>(), last.orElseThrow()));
+                return now.map(_ -> new News(last.orElseThrow(), _ -> {}));
             }
-            return now.map(News::new);
+            return now.map(this::news);
         }
 
         /** A later id proves nothing if it is from before a restore, or from an earlier installation. */
@@ -195,19 +179,15 @@ class ElectionController {
         }
 
         @Override
-        public Waited<Optional<News>> next(News seen, Duration within) {
-            return elections.next(election, seen.position(), within, request) instanceof Waited.Answered(var changed)
-                    ? new Waited.Answered<>(changed.map(News::new))
+        public Waited<Optional<News>> next(long after, Duration within) {
+            return elections.next(election, after, within, request) instanceof Waited.Answered(var changed)
+                    ? new Waited.Answered<>(changed.map(this::news))
                     : new Waited.Closing<>();
         }
 
-        @Override
-        public void write(News news, OutputStream client) throws IOException {
-            var changed = news.unwritten().poll();
-            if (changed != null) {
-                unread.write(connection, AnswerSize.ofBody(changed), () -> StreamReplies.write(
-                        "event: leader\nid: " + news.position(), changed, mapper, client));
-            }
+        private News news(Election changed) {
+            return new News(changed.position(), client -> unread.write(connection, AnswerSize.ofBody(changed), () ->
+                    StreamReplies.write("event: leader\nid: " + changed.position(), changed, mapper, client)));
         }
     }
 }

@@ -162,7 +162,7 @@ class StreamsTest {
         var stream = new ElectionStream(
                 elections, mapper, name, Optional.empty(), request, new UnreadAnswers(1 << 20), () -> false);
         return new StreamReplies(places, Duration.ofMillis(20))
-                .open(stream, elections.overloaded().map(ElectionStream.News::new));
+                .open(stream, elections.overloaded());
     }
 
     @Test

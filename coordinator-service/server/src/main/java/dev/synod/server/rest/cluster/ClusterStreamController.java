@@ -11,6 +11,7 @@ import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Authorization;
 import dev.synod.server.security.Caller;
@@ -25,7 +26,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -86,14 +86,7 @@ class ClusterStreamController {
         return streams.open(new ClusterStream(context, ClientConnection.of(request)), node.overloaded());
     }
 
-    /**
-     * A stream keeps its first news for its whole life, so they lose the events that are written.
-     *
-     * @param through the events up to this position are sent
-     */
-    private record Sent(List<StampedEvent> unwritten, Position through) {}
-
-    private final class ClusterStream implements StreamReplies.Source<Sent> {
+    private final class ClusterStream implements StreamReplies.Source {
 
         private final RequestContext request;
         private final ClientConnection connection;
@@ -104,22 +97,22 @@ class ClusterStreamController {
         }
 
         @Override
-        public Result<Sent> begin() {
+        public Result<News> begin() {
             return changes(Position.ZERO, FIRST_CHANGES);
         }
 
-        private Result<Sent> changes(Position after, int limit) {
-            return events.changes(after, limit, request) instanceof Result.Ok<List<StampedEvent>> ok
-                    ? new Result.Ok<>(new Sent(new ArrayList<>(ok.body()), ok.position()), ok.position())
+        private Result<News> changes(Position after, int limit) {
+            return events.changes(after, limit, request) instanceof Result.Ok<List<StampedEvent>>(var found, var at, _)
+                    ? new Result.Ok<>(new News(at.number(), client -> write(found, client)), at)
                     : node.overloaded();
         }
 
         @Override
-        public Waited<Optional<Sent>> next(Sent last, Duration within) {
+        public Waited<Optional<News>> next(long after, Duration within) {
             var pause = new CompletableFuture<Boolean>().completeOnTimeout(true, EVERY_MILLIS, TimeUnit.MILLISECONDS);
             return switch (request.waiter().await(pause)) {
                 case Waited.Answered<Boolean> _ ->
-                    changes(last.through(), CHANGES_AT_ONCE) instanceof Result.Ok<Sent>(var news, _, _)
+                    changes(new Position(after), CHANGES_AT_ONCE) instanceof Result.Ok<News>(var news, _, _)
                             ? new Waited.Answered<>(Optional.of(news))
                             : new Waited.Closing<>();
                 case Waited.ClientGone<Boolean> _ -> new Waited.ClientGone<>();
@@ -127,13 +120,11 @@ class ClusterStreamController {
             };
         }
 
-        @Override
-        public void write(Sent news, OutputStream client) throws IOException {
+        private void write(List<StampedEvent> changes, OutputStream client) throws IOException {
             var cluster = new ClusterMapper(settings, coordinator.status()).cluster();
-            var body = new ClusterChanges(cluster, events.mapper().events(news.unwritten()));
-            long bytes = EventSize.ofAll(news.unwritten());
-            news.unwritten().clear();
-            unread.write(connection, bytes, () -> StreamReplies.write("event: cluster", body, mapper, client));
+            var body = new ClusterChanges(cluster, events.mapper().events(changes));
+            unread.write(connection, EventSize.ofAll(changes), () ->
+                    StreamReplies.write("event: cluster", body, mapper, client));
         }
     }
 }

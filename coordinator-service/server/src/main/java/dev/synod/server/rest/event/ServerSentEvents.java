@@ -10,8 +10,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes events as server-sent events. It caches the newest ones, so that each is written once for all streams. */
@@ -44,10 +44,9 @@ final class ServerSentEvents {
         this.events = events;
     }
 
-    /** Writes the events, and removes each from the queue. */
-    void write(Queue<StampedEvent> news, ClientConnection connection, OutputStream client) throws IOException {
+    void write(List<StampedEvent> news, ClientConnection connection, OutputStream client) throws IOException {
         unread.write(connection, EventSize.ofAll(news), () -> {
-            for (var event = news.poll(); event != null; event = news.poll()) {
+            for (var event : news) {
                 if (event.dataBytes() > LARGE) {
                     spell(event, client);
                 } else {

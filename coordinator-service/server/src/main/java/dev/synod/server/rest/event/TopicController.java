@@ -5,7 +5,6 @@ import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.api.event.TopicPage;
-import dev.synod.coordination.StampedEvent;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -16,6 +15,7 @@ import dev.synod.server.rest.http.OneOrMore;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.StreamReplies;
+import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.security.NamesSessions;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
@@ -29,15 +29,11 @@ import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
 import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -192,7 +188,7 @@ class TopicController {
         var after = last.or(() -> ApiParameter.AFTER_SEQUENCE.in(request));
         var stream = new EventStream(events, texts, topic, after, contexts.knowing(request),
                 ClientConnection.of(request));
-        return streams.open(stream, events.overloaded().map(EventStream.News::new));
+        return streams.open(stream, events.overloaded());
     }
 
     /**
@@ -207,31 +203,22 @@ class TopicController {
             Optional<String> after,
             RequestContext request,
             ClientConnection connection)
-            implements StreamReplies.Source<EventStream.News> {
-
-        /** A stream keeps its first and its last news for long, so they lose the events that are written. */
-        record News(Queue<StampedEvent> unwritten, long next) {
-
-            News(EventBatch batch) {
-                this(new ArrayDeque<>(batch.events()), batch.next());
-            }
-        }
+            implements StreamReplies.Source {
 
         @Override
         public Result<News> begin() {
-            return events.beginStream(topic, after, request).map(News::new);
+            return events.beginStream(topic, after, request).map(this::news);
         }
 
         @Override
-        public Waited<Optional<News>> next(News last, Duration within) {
-            return events.next(topic, last.next(), within, request) instanceof Waited.Answered(var batch)
-                    ? new Waited.Answered<>(batch.map(News::new))
+        public Waited<Optional<News>> next(long sequence, Duration within) {
+            return events.next(topic, sequence, within, request) instanceof Waited.Answered(var batch)
+                    ? new Waited.Answered<>(batch.map(this::news))
                     : new Waited.Closing<>();
         }
 
-        @Override
-        public void write(News news, OutputStream client) throws IOException {
-            texts.write(news.unwritten(), connection, client);
+        private News news(EventBatch batch) {
+            return new News(batch.next(), client -> texts.write(batch.events(), connection, client));
         }
     }
 

@@ -31,21 +31,19 @@ public final class StreamReplies {
     }
 
     /**
-     * The source of a stream's news.
+     * What a stream sends at once. The stream forgets the text when it is written.
      *
-     * @param <T> one piece of news; it determines where the next begins
+     * @param through the position or sequence after which the next news begins
      */
-    public interface Source<T> {
+    public record News(long through, Reply.Stream text) {}
 
-        Result<T> begin();
+    /** The source of a stream's news. */
+    public interface Source {
 
-        /**
-         * The next piece of news; empty if there was none within that time. Any result other than an answer ends the
-         * stream.
-         */
-        Waited<Optional<T>> next(T last, Duration within);
+        Result<News> begin();
 
-        void write(T news, OutputStream client) throws IOException;
+        /** The next news; empty if there was none within that time. Any result other than an answer ends the stream. */
+        Waited<Optional<News>> next(long after, Duration within);
     }
 
     /**
@@ -62,14 +60,14 @@ public final class StreamReplies {
     }
 
     /** Opens a stream, or returns {@code overloaded} if too many are open. */
-    public <T> Reply open(Source<T> source, Result<T> overloaded) {
+    public Reply open(Source source, Result<?> overloaded) {
         if (!places.tryAcquire()) {
             return new Reply.Plain(overloaded);
         }
         boolean opened = false;
         try {
             var reply = Reply.of(source.begin(), first -> new Reply.Streamed(
-                    client -> run(source, first.body(), client), first.position(), first.known()));
+                    new OpenStream(source, first.body()), first.position(), first.known()));
             opened = reply instanceof Reply.Streamed;
             return reply;
         } finally {
@@ -79,24 +77,46 @@ public final class StreamReplies {
         }
     }
 
-    private <T> void run(Source<T> source, T first, OutputStream client) throws IOException {
-        try {
-            var last = first;
-            source.write(first, client);
-            client.flush();
-            // The stream ends if the client is too slow or this instance closes. A client that still listens connects
-            // again.
-            while (source.next(last, commentEvery) instanceof Waited.Answered<Optional<T>>(var news)) {
-                if (news.isPresent()) {
-                    last = news.get();
-                    source.write(last, client);
-                } else {
-                    client.write(COMMENT);
-                }
-                client.flush();
+    private final class OpenStream implements Reply.Stream {
+
+        private final Source source;
+        private Optional<News> unwritten;
+        private long through;
+
+        OpenStream(Source source, News first) {
+            this.source = source;
+            unwritten = Optional.of(first);
+        }
+
+        @Override
+        public void writeTo(OutputStream client) throws IOException {
+            try {
+                do {
+                    send(client);
+                } while (awaitNews());
+            } finally {
+                places.release();
             }
-        } finally {
-            places.release();
+        }
+
+        private void send(OutputStream client) throws IOException {
+            if (unwritten.isPresent()) {
+                through = unwritten.get().through();
+                unwritten.get().text().writeTo(client);
+                unwritten = Optional.empty();
+            } else {
+                client.write(COMMENT);
+            }
+            client.flush();
+        }
+
+        /** False if the client is too slow or this instance closes. A client that still listens connects again. */
+        private boolean awaitNews() {
+            if (source.next(through, commentEvery) instanceof Waited.Answered<Optional<News>>(var news)) {
+                unwritten = news;
+                return true;
+            }
+            return false;
         }
     }
 }

@@ -77,7 +77,7 @@ class EventStreamTest {
         var texts = new ServerSentEvents(new JsonMapper(), events.mapper(), new UnreadAnswers(1 << 20));
         var request = new RequestContext(known, waiter);
         var stream = new EventStream(events, texts, "t", Optional.of("0"), request, () -> false);
-        return streams.open(stream, events.overloaded().map(EventStream.News::new));
+        return streams.open(stream, events.overloaded());
     }
 
     private static Reply.Streamed streamed(Reply reply) {

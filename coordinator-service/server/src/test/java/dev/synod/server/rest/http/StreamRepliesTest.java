@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.name.Position;
+import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -44,21 +43,16 @@ class StreamRepliesTest {
         }
     }
 
-    private static final class Once implements StreamReplies.Source<String> {
+    private static final class Once implements StreamReplies.Source {
 
         @Override
-        public Result<String> begin() {
-            return new Result.Ok<>("first", Position.ZERO);
+        public Result<News> begin() {
+            return new Result.Ok<>(new News(1, client -> client.write('x')), Position.ZERO);
         }
 
         @Override
-        public Waited<Optional<String>> next(String last, Duration within) {
+        public Waited<Optional<News>> next(long after, Duration within) {
             return new Waited.ClientGone<>();
-        }
-
-        @Override
-        public void write(String news, OutputStream client) throws IOException {
-            client.write(news.getBytes(StandardCharsets.US_ASCII));
         }
     }
 }
