@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.synod.client.HeldLock;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Locks;
 import dev.synod.spring.DistributedLock;
@@ -12,7 +13,10 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.fence.FenceFilter;
+import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceHeader;
+import dev.synod.spring.fence.StaleFencingTokenException;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -125,6 +129,42 @@ class EnclosingLeaseTest {
     }
 
     @Test
+    void aSetOfLocksIsFencedOnTheRowOfEachLock(@Autowired FenceGuard guard) {
+        try (var both = bothLocks()) {
+            CurrentLease.with(both, () -> store.fenced("in time", () -> {}));
+            // The next holder of only one lock begins, while this one is paused.
+            Runnable pause = () -> guard.raise("paper", both.fencingToken() + 1);
+
+            assertThatThrownBy(() -> CurrentLease.with(both, () -> store.fenced("late", pause)))
+                    .isInstanceOf(StaleFencingTokenException.class)
+                    .hasMessageContaining("paper");
+        }
+        assertThat(store.rows()).containsExactly("in time");
+    }
+
+    @Test
+    void aSetDoesNotFenceOutTheCallerWhoseLockItShares(@Autowired Books books) {
+        var request = new MockClientHttpRequest();
+        books.locking(() -> {
+            long paper = CurrentLease.fencingToken();
+            try (var both = bothLocks()) {
+                CurrentLease.with(both, () -> store.fenced("inner", () -> {}));
+                CurrentLease.with(both, () -> new FenceHeader()
+                        .intercept(request, new byte[0], (sent, body) -> new MockClientHttpResponse()));
+                assertThat(request.getHeaders().get(FenceFilter.HEADER))
+                        .containsExactly("books=" + both.fencingToken() + ",paper=" + paper);
+            }
+            return store.fenced("outer", () -> {});
+        });
+
+        assertThat(store.rows()).containsExactly("inner", "outer");
+    }
+
+    private HeldLock bothLocks() {
+        return locks.tryAcquireAll(new TreeSet<>(List.of("paper", "books")), Duration.ZERO).orElseThrow();
+    }
+
+    @Test
     void theSubscriberOfALeadersPublisherIsNotItsWork(@Autowired Books books) {
         books.publishing(() -> synod.otherLeads("keeper")).then(Mono.fromRunnable(() -> store.locked("next"))).block();
 
@@ -174,6 +214,14 @@ class EnclosingLeaseTest {
         @Fenced
         public void locked(String text) {
             add(text);
+        }
+
+        @Transactional
+        @Fenced
+        public String fenced(String text, Runnable meanwhile) {
+            add(text);
+            meanwhile.run();
+            return text;
         }
 
         @LeaderOnly("keeper")

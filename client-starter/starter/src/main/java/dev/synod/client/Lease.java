@@ -1,15 +1,29 @@
 package dev.synod.client;
 
 import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Something that this process has as long as its session lives: a lock, a lead or a run. */
 public interface Lease {
 
-    /** The name of the lock, election or job. */
+    /** The name of the lock, election or job. Several locks have their names joined by commas. */
     String name();
 
     /** The fencing token, larger than that of each holder before. Pass it to the resource that the lease protects. */
     long fencingToken();
+
+    /**
+     * The fencing tokens by name: one entry, or one for each lock of {@link Locks#tryAcquireAll}. Their tokens differ
+     * if the thread had some of these locks before.
+     */
+    default SortedMap<String, Long> fencingTokens() {
+        var tokens = new TreeMap<String, Long>();
+        for (var name : name().split(",", -1)) {
+            tokens.put(name, fencingToken());
+        }
+        return tokens;
+    }
 
     /**
      * Whether no other process can have it, by this process's monotonic clock. Takes nanoseconds and sends no request.

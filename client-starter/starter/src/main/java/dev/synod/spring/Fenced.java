@@ -30,6 +30,9 @@ import java.lang.annotation.Target;
  * next holder also waits if the method joins a transaction while the thread has one in another DataSource. Do not
  * let it join from inside a transaction of another kind, such as MongoDB's: the last check may then be left out.
  *
+ * <p>A read-only transaction is checked only at the beginning. Do not write in one: H2, and some settings of other
+ * drivers, would let such a write commit.
+ *
  * <p>It does not protect anything outside this database: files, messages and other services have to compare the fencing
  * token themselves. Nor does it protect writes with R2DBC, even to the same database: only the JDBC transaction is
  * rolled back. And a late write is rejected only when the next holder has begun to call a fenced method with the same
@@ -43,7 +46,8 @@ public @interface Fenced {
     /**
      * Name of the guard row, as in {@link DistributedLock#name}. Default: the name of the lock, election or job. A row
      * must serve only one of them. If a lock, an election or a job have the same name, give each its own row here:
-     * otherwise the newest token rejects the valid holders of the others.
+     * otherwise the newest token rejects the valid holders of the others. With the locks of
+     * {@code Locks.tryAcquireAll}, the default is the row of each lock.
      */
     String value() default "";
 }

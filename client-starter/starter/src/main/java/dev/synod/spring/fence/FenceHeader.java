@@ -1,7 +1,9 @@
 package dev.synod.spring.fence;
 
+import dev.synod.client.Lease;
 import dev.synod.spring.aop.CurrentLease;
 import java.io.IOException;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
@@ -19,8 +21,13 @@ public final class FenceHeader implements ClientHttpRequestInterceptor {
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
         CurrentLease.requireEnclosingValid();
-        CurrentLease.current().ifPresent(lease -> request.getHeaders()
-                .set(FenceFilter.HEADER, lease.name() + "=" + lease.fencingToken()));
+        CurrentLease.current().ifPresent(lease -> request.getHeaders().set(FenceFilter.HEADER, text(lease)));
         return execution.execute(request, body);
+    }
+
+    private static String text(Lease lease) {
+        return lease.fencingTokens().entrySet().stream()
+                .map(token -> token.getKey() + "=" + token.getValue())
+                .collect(Collectors.joining(","));
     }
 }

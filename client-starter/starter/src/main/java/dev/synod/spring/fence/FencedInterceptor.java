@@ -80,7 +80,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
 
         @Override
         public void raise(Method method, Class<?> target, @Nullable Object[] arguments, Lease lease) {
-            guards.of(method, target).raise(names.of(method, arguments, lease), lease.fencingToken());
+            names.tokens(method, arguments, lease).forEach(guards.of(method, target)::raise);
         }
     }
 
@@ -97,15 +97,16 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
             var lease = lease(call);
             var method = method(call);
-            var name = names.of(method, call.getArguments(), lease);
+            var tokens = names.tokens(method, call.getArguments(), lease);
+            var guard = guards.of(method, type(call));
             var ofCaller = ((ProxyMethodInvocation) call).getUserAttribute(Outside.CONNECTION);
-            explained(lease, () -> guards.of(method, type(call)).guard(name, lease.fencingToken(), ofCaller));
+            explained(lease, () -> tokens.forEach((name, token) -> guard.guard(name, token, ofCaller)));
             CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
             return call.proceed();
         }
     }
 
-    /** The names of the guard rows: the lease's name, or as {@link Fenced#value} says. */
+    /** The names of the guard rows: those of the lease, or as {@link Fenced#value} says. */
     static final class FencedNames {
 
         private final AnnotationTexts texts;
@@ -115,9 +116,12 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             this.texts = texts;
         }
 
-        String of(Method method, @Nullable Object[] arguments, Lease lease) {
+        /** The token for each row. All processes lock the rows in this order. */
+        Map<String, Long> tokens(Method method, @Nullable Object[] arguments, Lease lease) {
             var template = templates.computeIfAbsent(method, this::template);
-            return template.isEmpty() ? lease.name() : template.get().of(arguments);
+            return template.isEmpty()
+                    ? lease.fencingTokens()
+                    : Map.of(template.get().of(arguments), lease.fencingToken());
         }
 
         Optional<NameTemplate> template(Method method) {

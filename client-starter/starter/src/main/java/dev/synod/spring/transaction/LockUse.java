@@ -3,6 +3,7 @@ package dev.synod.spring.transaction;
 import dev.synod.client.HeldLock;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -130,6 +131,13 @@ public final class LockUse implements HeldLock {
     @Override
     public long fencingToken() {
         return hold.held().fencingToken();
+    }
+
+    @Override
+    public SortedMap<String, Long> fencingTokens() {
+        var tokens = HeldLock.super.fencingTokens();
+        tokens.replaceAll(hold.held().fencingTokens()::getOrDefault); // a shared hold may have more locks
+        return tokens;
     }
 
     @Override

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -193,6 +195,14 @@ public final class TransactionalLocks implements Locks {
                     .mapToLong(part -> part.held().fencingToken())
                     .max()
                     .orElseThrow();
+        }
+
+        /** With the newest token in the guard row of an older part, that part's other users would be stale. */
+        @Override
+        public SortedMap<String, Long> fencingTokens() {
+            var tokens = new TreeMap<String, Long>();
+            parts.forEach(part -> tokens.putAll(part.held().fencingTokens()));
+            return tokens;
         }
 
         @Override
