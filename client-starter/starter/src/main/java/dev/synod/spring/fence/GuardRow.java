@@ -25,6 +25,9 @@ final class GuardRow {
     /** MariaDB's error code for a row that has changed since the transaction's snapshot. */
     private static final int RECORD_HAS_CHANGED = 1020;
 
+    /** The error code of MySQL and MariaDB. Its SQL state is the one that PostgreSQL has for a changed row. */
+    private static final int DEADLOCK = 1213;
+
     private static final String READ_ONLY_TRANSACTION = "25006";
 
     private final Connection connection;
@@ -202,6 +205,7 @@ final class GuardRow {
      */
     private static boolean isNoLongerAsSeen(SQLException failed, int isolation) {
         return isolation == Connection.TRANSACTION_REPEATABLE_READ
+                && failed.getErrorCode() != DEADLOCK
                 && ("40001".equals(failed.getSQLState()) || failed.getErrorCode() == RECORD_HAS_CHANGED);
     }
 

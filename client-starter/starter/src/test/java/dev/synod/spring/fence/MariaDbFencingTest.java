@@ -8,6 +8,7 @@ import jakarta.persistence.EntityManagerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -138,6 +140,24 @@ class MariaDbFencingTest {
                 })))
                 .isInstanceOf(StaleFencingTokenException.class);
         assertThat(balance()).isZero();
+    }
+
+    @Test
+    void aValidHolderThatLosesADeadlockAtItsLastCheckMayTryAgain() throws SQLException {
+        guard.raise(name, 7);
+        try (var winner = database.getConnection()) {
+            winner.setAutoCommit(false);
+            IntStream.range(0, 50).forEach(row -> on(winner).update("insert into account values (?, 0)", name + row));
+            on(winner).queryForList("select token from synod_fence where name = ? for update", name);
+            var waiting = new ArrayList<CompletableFuture<Void>>();
+
+            assertThatThrownBy(() -> fenced(7, () -> {
+                        deposit();
+                        waiting.add(inThread(() -> on(winner).update("delete from account where name = ?", name)));
+                    }))
+                    .isInstanceOf(ConcurrencyFailureException.class);
+            waiting.forEach(CompletableFuture::join);
+        }
     }
 
     @ParameterizedTest(name = "with JPA: {0}, the other transaction tries to commit: {1}")
