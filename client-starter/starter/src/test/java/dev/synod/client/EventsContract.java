@@ -1,0 +1,142 @@
+package dev.synod.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.api.ProblemType;
+import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.Relation;
+import dev.synod.api.event.Cursor;
+import dev.synod.api.event.Event;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The part of {@link SynodClientContract} about events and cursors. */
+public abstract class EventsContract extends ClientSteps {
+
+    @Nested
+    class EventsOfTopics {
+
+        private final String topic = named("orders");
+
+        private Event publish(String session, String type) {
+            return client().publish(topic, List.of(request(session, type)), UUID.randomUUID().toString()).get(0);
+        }
+
+        @Test
+        void eventsAreReadInTheOrderOfTheirSequence() {
+            var session = session("a");
+            publish(session, "one");
+            client().publish(topic, List.of(request(session, "two"), request(session, "three")), "batch");
+
+            var read = client().events(topic, 0, Duration.ZERO);
+
+            assertThat(read).extracting(Event::type).containsExactly("one", "two", "three");
+            assertThat(read).extracting(Event::sequence).containsExactly(1L, 2L, 3L);
+            assertThat(read.get(0).data()).isEqualTo(Map.of("n", 1));
+            assertThat(read.get(0).key()).contains("k");
+            assertThat(client().events(topic, 2, Duration.ZERO)).extracting(Event::type).containsExactly("three");
+            assertThat(client().events(topic, 3, Duration.ZERO)).isEmpty();
+        }
+
+        @Test
+        void theSameKeyAgainPublishesOnce() {
+            var session = session("a");
+            var once = List.of(request(session, "one"));
+
+            var first = client().publish(topic, once, "key").get(0);
+
+            assertThat(client().publish(topic, once, "key").get(0).id()).isEqualTo(first.id());
+            assertThat(client().events(topic, 0, Duration.ZERO)).hasSize(1);
+            refused(
+                    ProblemType.IDEMPOTENCY_KEY_REUSED,
+                    () -> client().publish(topic, List.of(request(session, "other")), "key"));
+        }
+
+        @Test
+        void oneThatWaitsReadsTheNext() {
+            var session = session("a");
+
+            var waiting = elsewhere(() -> client().events(topic, 0, LONG));
+            publish(session, "one");
+
+            assertThat(got(waiting)).extracting(Event::type).containsExactly("one");
+        }
+
+        @Test
+        void eventsOfStrangersAreConcurrentUntilOneReadsTheOthers() {
+            var a = session("a");
+            var b = session("b");
+            var first = asStranger(() -> publish(a, "one"));
+            var unaware = asStranger(() -> publish(b, "two"));
+            var aware = asStranger(() -> {
+                client().events(topic, 0, Duration.ZERO);
+                return publish(b, "three");
+            });
+
+            assertThat(client().relation(first.id(), unaware.id())).isEqualTo(Relation.CONCURRENT);
+            assertThat(client().relation(first.id(), aware.id())).isEqualTo(Relation.BEFORE);
+            assertThat(first.stamp().relation(aware.stamp())).isEqualTo(Relation.BEFORE);
+        }
+
+        @Test
+        void whoTakesALockKnowsWhatItsReleaserKnew() {
+            var a = session("a");
+            var b = session("b");
+            var lock = named("ledger");
+            var before = asStranger(() -> {
+                acquire(lock, "h1", a, "0s");
+                var event = publish(a, "mine");
+                client().release(lock, "h1");
+                return event;
+            });
+
+            var after = asStranger(() -> {
+                acquire(lock, "h2", b, "0s");
+                return publish(b, "yours");
+            });
+
+            assertThat(before.stamp().relation(after.stamp())).isEqualTo(Relation.BEFORE);
+        }
+
+        @Test
+        void aThreadLearnsWhatItPublished() {
+            var session = session("a");
+
+            var stamp = publish(session, "one").stamp();
+
+            assertThat(CausalContextHolder.current().vector().of(stamp.process())).isEqualTo(stamp.own());
+        }
+
+        /** As from a record that Kafka has kept since another cluster. */
+        @Test
+        void whatNobodyCanKnowIsForgottenAndKeepsNothingFromBeingDone() {
+            var session = session("a");
+            for (var heard : List.of("lamport=1;" + session + "=99", "lamport=" + Long.MAX_VALUE)) {
+                CausalContextHolder.replace(CausalContext.parse(heard));
+                assertThat(client().events(topic, 0, Duration.ZERO)).isEmpty();
+
+                CausalContextHolder.replace(CausalContext.parse(heard));
+                acquire(named("ledger"), named("h"), session, "0s");
+
+                assertThat(CausalContextHolder.current().vector().of(session)).isZero();
+            }
+        }
+
+        @Test
+        void aCursorIsKeptAndMovesOnlyForward() {
+            var session = session("a");
+            publish(session, "one");
+            publish(session, "two");
+            assertThat(client().cursor(topic, "reader")).isEmpty();
+
+            client().moveCursor(topic, "reader", 2);
+
+            assertThat(client().moveCursor(topic, "reader", 1).sequence()).isEqualTo(2);
+            assertThat(client().cursor(topic, "reader").map(Cursor::sequence)).contains(2L);
+        }
+    }
+}
