@@ -30,7 +30,7 @@ public interface EventArchive {
     /** Returns the matching events after a sequence, oldest first, also beyond gaps. */
     List<StampedEvent> after(TopicName topic, long sequence, EventFilter filter, int limit);
 
-    /** Returns those of the events that are archived. */
+    /** Returns those of the events that are archived; only the newest if they are very large together. */
     List<StampedEvent> find(Collection<EventId> ids);
 
     /**

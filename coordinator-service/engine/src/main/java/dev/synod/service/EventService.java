@@ -11,7 +11,6 @@ import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventRelation;
-import dev.synod.api.event.Neighbours;
 import dev.synod.api.event.StampRequest;
 import dev.synod.api.event.Topic;
 import dev.synod.api.event.TopicPage;
@@ -63,7 +62,7 @@ public final class EventService {
         parser = new EventParser(json);
     }
 
-    /** Returns the mapper that converts the events from {@link #read} and {@link #event} to API records. */
+    /** Returns the mapper that converts the events that this class returns to API records. */
     public EventMapper mapper() {
         return mapper;
     }
@@ -295,16 +294,17 @@ public final class EventService {
     }
 
     /** Returns the direct causes of an event, nearest first. No other event lies between. */
-    public Result<Neighbours> causes(String id, Optional<String> limit, RequestContext request) {
+    public Result<List<StampedEvent>> causes(String id, Optional<String> limit, RequestContext request) {
         return neighbours(id, Side.CAUSES, limit, request);
     }
 
     /** Returns the direct effects of an event, nearest first. No other event lies between. */
-    public Result<Neighbours> effects(String id, Optional<String> limit, RequestContext request) {
+    public Result<List<StampedEvent>> effects(String id, Optional<String> limit, RequestContext request) {
         return neighbours(id, Side.EFFECTS, limit, request);
     }
 
-    private Result<Neighbours> neighbours(String id, Side side, Optional<String> limit, RequestContext request) {
+    private Result<List<StampedEvent>> neighbours(
+            String id, Side side, Optional<String> limit, RequestContext request) {
         var fields = new RequestValidation();
         int most = PageRequest.limit(fields, limit);
         var consistency = request.consistency(fields);
@@ -313,11 +313,10 @@ public final class EventService {
                 node.read(Consistency.LOCAL, state -> EventHistory.kept(side, state, event, most), request),
                 request,
                 (kept, at) -> known(
-                                history.neighbours(side, event, kept, most).stream()
-                                        .filter(it -> request.topics().refusal(it.topic().text()).isEmpty())
-                                        .toList(),
-                                request)
-                        .map(events -> new Neighbours(mapper.events(events)))));
+                        history.neighbours(side, event, kept, most).stream()
+                                .filter(it -> request.topics().refusal(it.topic().text()).isEmpty())
+                                .toList(),
+                        request)));
     }
 
     private static Consistency consistency(RequestContext request) {

@@ -56,8 +56,9 @@ final class ArchiveDatabase implements AutoCloseable {
     static ArchiveDatabase open(ArchiveSettings settings) {
         var pool = pool(settings);
         try {
-            if (settings.kind() == ArchiveSettings.Kind.OWN) {
-                dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
+            switch (settings.kind()) {
+                case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
+                case SHARED -> requireUtf8(new JdbcTemplate(pool));
             }
             RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
             return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA));
@@ -75,6 +76,17 @@ final class ArchiveDatabase implements AutoCloseable {
                 HISTORY);
         if (tables.stream().allMatch(table -> h2.queryForList("select 1 from \"" + table + "\" limit 1").isEmpty())) {
             h2.execute("drop all objects");
+        }
+    }
+
+    /** With another encoding, PostgreSQL refuses some events, and the first of them would stop the archive for good. */
+    private static void requireUtf8(JdbcTemplate postgres) {
+        var encoding = postgres.queryForObject("show server_encoding", String.class);
+        if (!"UTF8".equals(encoding)) {
+            throw new UnfitDatabaseException(
+                    "it has the encoding " + encoding + ", but events need UTF8",
+                    "Create a database with ENCODING 'UTF8' TEMPLATE template0, and copy the archive's tables if there"
+                            + " are any. Then set synod.archive.url to it, and restart the nodes.");
         }
     }
 
@@ -102,6 +114,11 @@ final class ArchiveDatabase implements AutoCloseable {
     /** Runs the work in one read-only transaction. */
     <T> T read(Supplier<T> work) {
         return rows.read(work);
+    }
+
+    /** Clears the persistence context, which keeps each row that the transaction has read. */
+    void forget() {
+        rows.entities().clear();
     }
 
     /**
@@ -168,6 +185,11 @@ final class ArchiveDatabase implements AutoCloseable {
         Optional<EventRow> of(String cluster, String process, long number);
 
         @Query("""
+                select e.position from EventRow e
+                where e.place.cluster = :cluster and e.process = :process and e.number = :number""")
+        Optional<Long> position(String cluster, String process, long number);
+
+        @Query("""
                 select e.place.sequence from EventRow e where e.place.cluster = :cluster
                 and e.place.topic = :topic and e.place.sequence < :sequence
                 order by e.place.cluster desc, e.place.topic desc, e.place.sequence desc limit 1""")
@@ -194,6 +216,23 @@ final class ArchiveDatabase implements AutoCloseable {
                     and n.place.topic = e.place.topic and n.place.sequence = e.place.sequence + 1)
                 order by e.place.cluster, e.place.topic, e.place.sequence limit 1""")
         Optional<Long> beforeGap(SequenceRange of);
+    }
+
+    /** The database works, but cannot be this cluster's archive. */
+    static final class UnfitDatabaseException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final String remedy;
+
+        UnfitDatabaseException(String reason, String remedy) {
+            super(reason);
+            this.remedy = remedy;
+        }
+
+        String remedy() {
+            return remedy;
+        }
     }
 
     /** The progress of all clusters in the database. */

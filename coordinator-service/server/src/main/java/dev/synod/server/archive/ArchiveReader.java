@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.data.domain.Sort;
@@ -37,7 +39,9 @@ public final class ArchiveReader {
     /** With so many bytes of events, a page ends. */
     private static final long LARGE = 2L << 20;
 
-    private static final long MOST_OF_EFFECTS = 16L << 20;
+    /** With so many bytes of events, the search for causes or effects ends. */
+    private static final long MOST_OF_NEIGHBOURS = 16L << 20;
+
     private static final Duration FARTHEST = ChronoUnit.MILLENNIA.getDuration();
 
     private static final Sort BY_LEDGER = Sort.by("place.cluster", "position", "place.topic", "place.sequence");
@@ -75,7 +79,8 @@ public final class ArchiveReader {
             }
             var all = new SequenceRange(cluster, topic.text(), sequence, last);
             var found = page(query.ofTopic(topic), all, limit);
-            return withoutGaps(found, found.size() < limit && !isLarge(found) ? all : all.until(lastOf(found)));
+            boolean isAll = found.size() < limit && EventSize.ofAll(found) < LARGE;
+            return withoutGaps(found, isAll ? all : all.until(lastOf(found)));
         });
     }
 
@@ -93,13 +98,14 @@ public final class ArchiveReader {
     /** Stops when the page is large, to save memory; the caller asks for the rest later. */
     private List<StampedEvent> page(EventFilter query, SequenceRange of, int limit) {
         var found = new ArrayList<StampedEvent>();
-        while (found.size() < limit && !isLarge(found)) {
+        for (long bytes = 0; found.size() < limit && bytes < LARGE; ) {
             long from = found.isEmpty() ? of.after() : lastOf(found);
             Specification<EventRow> within = (row, all, is) ->
                     is.between(row.get("place").get("sequence"), from + 1, of.through());
             int most = Math.min(AT_ONCE, limit - found.size());
             List<StampedEvent> some = read(matching(query).and(within), bySequence(query), most);
             found.addAll(some);
+            bytes += EventSize.ofAll(some);
             if (some.size() < most) {
                 break;
             }
@@ -119,16 +125,32 @@ public final class ArchiveReader {
         return events.getLast().sequence();
     }
 
-    private static boolean isLarge(List<StampedEvent> events) {
-        return EventSize.ofAll(events) >= LARGE;
+    /** Those of the given events that are archived, newest first. Ends sooner if they take 16 MiB. */
+    public List<StampedEvent> find(Collection<EventId> ids) {
+        return database.read(() -> {
+            var found = new ArrayList<StampedEvent>();
+            long bytes = 0;
+            for (var rest = newestFirst(ids).iterator(); rest.hasNext() && bytes < MOST_OF_NEIGHBOURS; ) {
+                var event = find(rest.next()).stream().toList();
+                database.forget();
+                found.addAll(event);
+                bytes += EventSize.ofAll(event);
+            }
+            return found;
+        });
     }
 
-    /** Those of the given events that are archived. */
-    public List<StampedEvent> find(Collection<EventId> ids) {
-        return database.read(() -> ids.stream()
-                .flatMap(id -> database.events().of(cluster, id.process(), id.number()).stream())
-                .map(EventRow::event)
-                .toList());
+    private Collection<EventId> newestFirst(Collection<EventId> ids) {
+        if (ids.size() < 2) {
+            return ids;
+        }
+        var positions = new HashMap<EventId, Long>();
+        ids.forEach(id -> database.events()
+                .position(cluster, id.process(), id.number())
+                .ifPresent(position -> positions.put(id, position)));
+        // Within one decree, the events of the cluster itself come last.
+        var oldestFirst = Comparator.<EventId, Long>comparing(positions::get).thenComparing(EventId::isOfSynod);
+        return positions.keySet().stream().sorted(oldestFirst.reversed()).toList();
     }
 
     /**
@@ -148,7 +170,7 @@ public final class ArchiveReader {
         var all = matching(EventFilter.ALL).and(naming);
         var found = new ArrayList<StampedEvent>();
         var rest = all;
-        for (int left = limit; left > 0 && EventSize.ofAll(found) < MOST_OF_EFFECTS; left -= AT_ONCE) {
+        for (int left = limit; left > 0 && EventSize.ofAll(found) < MOST_OF_NEIGHBOURS; left -= AT_ONCE) {
             var some = read(rest, BY_LEDGER, Math.min(AT_ONCE, left));
             for (var later : some) {
                 var stamp = later.stamp();

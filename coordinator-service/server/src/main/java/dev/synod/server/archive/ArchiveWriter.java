@@ -32,6 +32,9 @@ public final class ArchiveWriter implements AutoCloseable {
 
     private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(5);
 
+    /** Of how many topics it remembers the last sequence: twice as many as may exist at once. */
+    static final int MOST_TOPICS = 20_000;
+
     private final CircuitBreakerArchive archive;
     private final ArchiveSource source;
     private final Thread thread = Thread.ofPlatform().name("synod-archive").daemon().unstarted(this::run);
@@ -150,6 +153,9 @@ public final class ArchiveWriter implements AutoCloseable {
                 var to = page.events().getLast().position();
                 reached = Optional.of(to);
                 page.events().forEach(this::lookForGaps);
+                if (last.size() > MOST_TOPICS) {
+                    last.clear();
+                }
                 written.addAndGet(page.events().size());
                 through = to;
                 yield page.events().size() >= Archive.LARGEST;
@@ -173,7 +179,7 @@ public final class ArchiveWriter implements AutoCloseable {
         }
     }
 
-    /** The newest archived sequence before the first event of a topic that this thread archived. */
+    /** The newest archived sequence before the first event of a topic that this thread remembers. */
     private long before(StampedEvent event) {
         return archive.use(open -> open.lastBefore(event.topic(), event.sequence()));
     }

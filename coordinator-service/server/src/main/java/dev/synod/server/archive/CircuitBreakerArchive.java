@@ -5,6 +5,7 @@ import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.server.archive.ArchiveDatabase.UnfitDatabaseException;
 import dev.synod.server.archive.ArchiveStatus.Failure;
 import dev.synod.server.database.SqlStates;
 import dev.synod.service.ArchiveUnavailableException;
@@ -55,7 +56,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_FOR_A_READER, 1, ArchiveDatabase.CONNECTIONS - 1);
 
     /**
-     * How many bytes of pages one reader's turn may hand out in a second. Each client gets a copy of its own, and has a
+     * How many bytes of events one reader's turn may hand out in a second. Each client gets its own copy, and has a
      * second before it can be disconnected for not reading. So all turns together fill about an eighth of the heap.
      */
     private static final long BYTES_PER_SECOND = Runtime.getRuntime().maxMemory() / 8 / READERS;
@@ -105,7 +106,10 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             }
             isOwn = !open.isForeignTo(disks);
             if (!isOwn) {
-                throw new ForeignArchiveException(settings.cluster());
+                throw new UnfitDatabaseException(
+                        "it belongs to another cluster with the id '" + settings.cluster()
+                                + "', such as an earlier installation",
+                        USE_ANOTHER);
             }
             return open.reached();
         });
@@ -168,12 +172,12 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     @Override
     public List<StampedEvent> find(Collection<EventId> ids) {
-        return ask(reader -> reader.find(ids));
+        return ask(reader -> reader.find(ids), EventSize::ofAll);
     }
 
     @Override
     public List<StampedEvent> knowing(StampedEvent event, int limit) {
-        return ask(reader -> reader.knowing(event, limit));
+        return ask(reader -> reader.knowing(event, limit), EventSize::ofAll);
     }
 
     /** Why the database fails at the moment; empty if it works. */
@@ -219,7 +223,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         try {
             return work.get();
         } catch (RuntimeException failed) {
-            var remedy = failed instanceof ForeignArchiveException ? USE_ANOTHER : REPAIR;
+            var remedy = failed instanceof UnfitDatabaseException unfit ? unfit.remedy() : REPAIR;
             failure = Optional.of(new Failure(SqlStates.reason(failed), remedy));
             throw failed;
         }
@@ -242,14 +246,5 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     @Override
     public void close() {
         archive.ifPresent(Archive::close);
-    }
-
-    private static final class ForeignArchiveException extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        ForeignArchiveException(String cluster) {
-            super("it belongs to another cluster with the id '" + cluster + "', such as an earlier installation");
-        }
     }
 }

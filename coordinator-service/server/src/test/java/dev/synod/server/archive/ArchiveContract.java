@@ -92,6 +92,17 @@ abstract class ArchiveContract {
                 .containsExactly(new EventId(Story.B, 40));
     }
 
+    /** An event can have 200 direct causes. */
+    @Test
+    void ofManyLargeEventsOnlyTheNewestAreFound() {
+        var reader = filled(open(event -> '"' + "x".repeat(250_000) + '"'), 80).reader();
+        var ids = Story.between(0, 90).stream().map(StampedEvent::id).toList();
+
+        var positions = reader.find(ids).stream().map(event -> event.position().number()).toList();
+
+        assertThat(positions).hasSizeBetween(60, 70).contains(80L, 81L - positions.size());
+    }
+
     @Test
     void onlyAFewLargeEventsAreReadAtOnce() {
         var reader = filled(open(event -> '"' + "x".repeat(250_000) + '"'), 60).reader();

@@ -1,14 +1,18 @@
 package dev.synod.server.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.name.Position;
 import dev.synod.server.archive.Archive.WriteResult;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.service.EventFilter;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a real PostgreSQL, which clusters share. */
 class ArchiveInPostgresTest extends ArchiveContract {
@@ -23,6 +27,21 @@ class ArchiveInPostgresTest extends ArchiveContract {
     private static ArchiveSettings of(String cluster) {
         return ArchiveSettings.shared(
                 cluster, Postgres.shared().url(), Optional.of("postgres"), Optional.of("postgres"));
+    }
+
+    /** The first event with another character, or with a long type in bytes, would stop the archive for good. */
+    @ParameterizedTest
+    @ValueSource(strings = {"LATIN1", "SQL_ASCII"})
+    void aDatabaseThatCannotStoreAllCharactersIsRefused(String encoding) {
+        var name = "archive_" + encoding.toLowerCase(Locale.ROOT);
+        Postgres.shared().execute(
+                "create database " + name + " template template0 locale 'C' encoding '" + encoding + "'");
+        var settings = ArchiveSettings.shared(
+                cluster, Postgres.shared().at("/" + name).url(), Optional.of("postgres"), Optional.of("postgres"));
+
+        try (var archive = new CircuitBreakerArchive(settings, Story::json)) {
+            assertThatThrownBy(() -> archive.use(Archive::reached)).hasMessageContainingAll(encoding, "UTF8");
+        }
     }
 
     @Test

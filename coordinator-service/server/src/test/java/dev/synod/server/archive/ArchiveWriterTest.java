@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.server.ops.ArchiveHealth;
 import dev.synod.service.ArchiveUnavailableException;
 import dev.synod.service.EventFilter;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -202,6 +204,28 @@ class ArchiveWriterTest {
         awaitThrough(archiveWriter, 10);
 
         assertThat(archiveWriter.status().missed()).isEqualTo(4);
+    }
+
+    /** An application may use a topic for each order, and delete it afterwards. */
+    @Test
+    void itDoesNotKeepTheNamesOfAllTopics() {
+        var first = new CompletableFuture<WeakReference<TopicName>>();
+        var source = new ScriptedSource();
+        source.applied = ArchiveWriter.MOST_TOPICS + 2 * Archive.LARGEST;
+        source.changed = event -> {
+            var topic = new TopicName("order-" + event.position());
+            first.complete(new WeakReference<>(topic));
+            return new StampedEvent(
+                    event.id(), topic, 1, event.type(), event.key(), event.content(), event.position(), event.causes(),
+                    event.stamp(), event.publishedAt());
+        };
+        var writer = started(own(), source);
+        awaitThrough(writer, source.applied);
+
+        System.gc();
+
+        assertThat(first.join().get()).isNull();
+        assertThat(writer.status().missed()).isZero();
     }
 
     @Test

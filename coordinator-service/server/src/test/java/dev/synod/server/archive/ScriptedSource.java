@@ -1,15 +1,18 @@
 package dev.synod.server.archive;
 
+import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** A node that has applied the {@link Story} as far as a test says, and keeps all of it but what a test takes. */
 final class ScriptedSource implements ArchiveSource {
 
     volatile long applied;
     volatile long trimmed;
+    volatile UnaryOperator<StampedEvent> changed = event -> event;
     volatile VoterDisks disks = VoterDisks.parse("1=a 2=b 3=c");
     volatile Optional<ArchiveFence> presiding = Optional.of(new ArchiveFence(1, 1));
     volatile Optional<Position> told = Optional.of(Position.ZERO);
@@ -26,7 +29,8 @@ final class ScriptedSource implements ArchiveSource {
     public Page after(Position position, int limit) {
         long from = Math.max(trimmed, position.number());
         long through = Math.min(applied, from + limit);
-        return new Page(Story.between(from, through), new Position(Math.max(through, position.number())));
+        return new Page(Story.between(from, through).stream().map(changed).toList(),
+                new Position(Math.max(through, position.number())));
     }
 
     @Override

@@ -70,11 +70,12 @@ class EventController {
     @ApiOperation(
             description =
                     "Shows the events that directly precede an event in the happened-before order, nearest first. "
-                            + "Leaves out archived events of processes that only `synod.floor` in its stamp covers.",
+                            + "Leaves out archived events of processes that only `synod.floor` in its stamp covers, "
+                            + "and those beyond the nearest 16 MiB.",
             body = Neighbours.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Result<Neighbours> causes(@PathVariable String id, HttpServletRequest request) {
-        return events.causes(id, ApiParameter.LIMIT.in(request), context(request));
+    Reply causes(@PathVariable String id, HttpServletRequest request) {
+        return Reply.of(events.causes(id, ApiParameter.LIMIT.in(request), context(request)), formats::neighbours);
     }
 
     @GetMapping(path = "/effects", produces = MediaTypes.JSON)
@@ -86,8 +87,8 @@ class EventController {
                     "Shows the events that directly follow an event in the happened-before order, nearest first.",
             body = Neighbours.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Result<Neighbours> effects(@PathVariable String id, HttpServletRequest request) {
-        return events.effects(id, ApiParameter.LIMIT.in(request), context(request));
+    Reply effects(@PathVariable String id, HttpServletRequest request) {
+        return Reply.of(events.effects(id, ApiParameter.LIMIT.in(request), context(request)), formats::neighbours);
     }
 
     private RequestContext context(HttpServletRequest request) {

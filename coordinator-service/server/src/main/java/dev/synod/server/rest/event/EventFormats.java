@@ -2,6 +2,7 @@ package dev.synod.server.rest.event;
 
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.EventPage;
+import dev.synod.api.event.Neighbours;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.EventId;
@@ -86,7 +87,7 @@ class EventFormats {
     /** Writes a page of events. */
     Function<Result.Ok<EventBatch>, Reply> ofMany(HttpServletRequest request) {
         return switch (format(request)) {
-            case JSON -> found -> formatted(found, "application/json", client -> json.writeValue(
+            case JSON -> found -> formatted(found, MediaTypes.JSON, client -> json.writeValue(
                     client, new EventPage(events.events(found.body().events()), found.body().next())));
             case CLOUD_EVENTS -> found -> formatted(found, MediaTypes.CLOUD_EVENTS, client -> json.writeValue(
                     client, found.body().events().stream().map(this::cloudEvent).iterator()));
@@ -100,6 +101,16 @@ class EventFormats {
 
     private static Reply formatted(Result.Ok<EventBatch> found, String type, Reply.Stream body) {
         return new Reply.Formatted(body, EventSize.ofAll(found.body().events()), type, found.position(), found.known());
+    }
+
+    /** Writes the causes or the effects of an event. */
+    Reply neighbours(Result.Ok<List<StampedEvent>> found) {
+        return new Reply.Formatted(
+                client -> json.writeValue(client, new Neighbours(events.events(found.body()))),
+                EventSize.ofAll(found.body()),
+                MediaTypes.JSON,
+                found.position(),
+                found.known());
     }
 
     private static Format format(HttpServletRequest request) {
@@ -147,7 +158,7 @@ class EventFormats {
             attributes.put("type", event.type());
             event.key().filter(key -> !key.isEmpty()).ifPresent(key -> attributes.put("subject", key));
             attributes.put("time", event.publishedAt().toString());
-            attributes.put("datacontenttype", "application/json");
+            attributes.put("datacontenttype", MediaTypes.JSON);
             attributes.put("lamport", event.stamp().lamport().toString());
             attributes.put("vclock", event.stamp().vector().toString());
             attributes.put("sequence", "%020d".formatted(event.sequence()));

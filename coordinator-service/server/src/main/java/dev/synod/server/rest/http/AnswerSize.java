@@ -4,7 +4,6 @@ import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
-import dev.synod.api.event.Neighbours;
 import dev.synod.service.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +33,6 @@ public final class AnswerSize {
             case Lock lock -> HOLD * (lock.holders().size() + lock.waiting().size());
             case ElectionPage page -> page.elections().stream().mapToLong(AnswerSize::ofBody).sum();
             case LockPage page -> page.locks().stream().mapToLong(AnswerSize::ofBody).sum();
-            case Neighbours near -> near.events().stream().mapToLong(event -> ofBody(event.data())).sum();
-            case RawJson data -> data.size();
             case null, default -> 0;
         };
     }

@@ -22,10 +22,6 @@ public final class RawJson extends JacksonSerializable.Base {
         this.bytes = bytes;
     }
 
-    int size() {
-        return bytes.length;
-    }
-
     @Override
     public void serialize(JsonGenerator out, SerializationContext context) {
         if (bytes.length <= PIECE) {
