@@ -156,6 +156,13 @@ final class JournalDatabase implements AutoCloseable {
                 and b.key.number > :number order by b.key.number""")
         List<BatchRow> behind(NodeKey of, long number, Limit limit);
 
+        /** The sizes of the same batches, in bytes. */
+        @NativeQuery("""
+                select octet_length(bytes) from synod_journal_batch
+                where cluster = :#{#of.cluster} and node = :#{#of.node} and number > :number
+                order by number limit :most""")
+        List<Integer> sizesBehind(NodeKey of, long number, int most);
+
         /** The number of the batch that a node's journal starts with. */
         @Query("""
                 select max(b.key.number) from BatchRow b

@@ -24,8 +24,11 @@ import org.springframework.data.domain.Limit;
  */
 final class WriteFence {
 
-    /** Batches per query. */
-    private static final Limit AT_ONCE = Limit.of(16);
+    /** The most batches per query. */
+    private static final int AT_ONCE = 64;
+
+    /** With so many bytes of batches, a query takes no further one. While it is read, it needs three times as many. */
+    private static final long PAGE_BYTES = 2 << 20;
 
     private static final UUID NONE = new UUID(0, 0);
 
@@ -89,7 +92,7 @@ final class WriteFence {
         database.read(() -> {
             checkOwner();
             long number = database.batches().beginning(key).orElse(1L) - 1;
-            var page = database.batches().behind(key, number, AT_ONCE);
+            var page = pageAfter(number);
             while (!page.isEmpty()) {
                 for (var batch : page) {
                     check(batch, number);
@@ -97,13 +100,22 @@ final class WriteFence {
                     number = batch.number();
                 }
                 database.forget();
-                page = database.batches().behind(key, number, AT_ONCE);
+                page = pageAfter(number);
             }
             if (number != newest) {
                 throw damaged("batch " + newest + " should be the newest, but the newest stored one is " + number);
             }
             return number;
         });
+    }
+
+    private List<BatchRow> pageAfter(long number) {
+        var sizes = database.batches().sizesBehind(key, number, AT_ONCE);
+        int count = 0;
+        for (long bytes = 0; count < sizes.size() && bytes < PAGE_BYTES; count++) {
+            bytes += sizes.get(count);
+        }
+        return count == 0 ? List.of() : database.batches().behind(key, number, Limit.of(count));
     }
 
     /** Adds one batch for each element, all or none. False if the disk is full. */
