@@ -2,6 +2,8 @@ package dev.synod.server.security;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.springframework.security.oauth2.jwt.Jwt;
 
 /**
@@ -162,9 +165,23 @@ final class VerifiedJwts {
 
     private void add(TokenHash hash, Claims claims, Instant now) {
         if (tokens.size() >= MOST) {
-            tokens.clear();
+            makeRoom(now);
         }
         tokens.put(hash, new Verified(claims, now));
+    }
+
+    /** One subject can show any number of JWTs, so it must not replace those of others. */
+    private void makeRoom(Instant now) {
+        // A request that began later may have added a JWT already, so its age can be negative.
+        tokens.values().removeIf(it -> !it.claims.isValid(now) || it.at.plus(KEPT_IN_OUTAGE).isBefore(now));
+        if (tokens.size() < MOST) {
+            return;
+        }
+        var bySubject = tokens.entrySet().stream().collect(Collectors.groupingBy(it -> it.getValue().claims.subject()));
+        bySubject.values().stream().max(Comparator.comparingInt(List::size)).ifPresent(most -> most.stream()
+                .sorted(Comparator.comparing(it -> it.getValue().at))
+                .limit((most.size() + 1) / 2)
+                .forEach(it -> tokens.remove(it.getKey())));
     }
 
     /** Empty unless the JWT with this hash was verified lately, and has not expired. Never blocks. */

@@ -54,6 +54,28 @@ class VerifiedJwtsTest {
     }
 
     @Test
+    void theJwtsOfOneSubjectDoNotReplaceThoseOfAnother() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var greedy = Optional.of(new Claims(Optional.of("greedy"), Optional.empty()));
+
+        IntStream.range(0, 2 * VerifiedJwts.MOST)
+                .forEach(i -> verified.verify(TokenHash.shown("a.b." + i), NOW.plusMillis(i), () -> greedy));
+
+        assertThat(verified.findLast(hash, NOW.plusSeconds(60))).contains(CLAIMS);
+    }
+
+    @Test
+    void expiredJwtsDoNotReplaceAValidOne() {
+        verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
+        var brief = Optional.of(new Claims(CLAIMS.subject(), Optional.of(NOW.plusSeconds(2))));
+
+        IntStream.range(0, 2 * VerifiedJwts.MOST)
+                .forEach(i -> verified.verify(TokenHash.shown("a.b." + i), NOW.plusMillis(i), () -> brief));
+
+        assertThat(verified.findLast(hash, NOW.plusSeconds(60))).contains(CLAIMS);
+    }
+
+    @Test
     void aKnownJwtCountsForAQuarterOfAnHourWhileItsIssuerIsDown() {
         isUnavailableAt(0);
         verified.verify(hash, NOW, () -> Optional.of(CLAIMS));
@@ -145,8 +167,8 @@ class VerifiedJwtsTest {
             checks.incrementAndGet();
             return down();
         });
-        IntStream.range(0, VerifiedJwts.MOST)
-                .forEach(i -> verified.verify(TokenHash.shown("a.b." + i), NOW, () -> Optional.of(CLAIMS)));
+        IntStream.range(0, VerifiedJwts.MOST).forEach(
+                i -> verified.verify(TokenHash.shown("a.b." + i), NOW.plusMillis(1), () -> Optional.of(CLAIMS)));
 
         Eventually.await("several checks", () -> {
             assertThat(isValid.test(NOW.plusSeconds(1))).isTrue();
