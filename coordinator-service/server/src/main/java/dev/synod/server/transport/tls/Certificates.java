@@ -2,6 +2,7 @@ package dev.synod.server.transport.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,10 +60,10 @@ public final class Certificates {
         version++;
         trust.renew(newest.roots());
         var now = clock.instant();
-        if (newest.expiry().isBefore(now) && own.expiry().isAfter(now)) {
+        var expiry = expiryForPeers(newest);
+        if (expiry.isBefore(now) && expiryForPeers(own).isAfter(now)) {
             LOG.warn("the new certificate expired at {}, so peers get the old one, which expires at {}. Renew the files"
-                    + " of synod.peer.ssl-bundle before then, and before a restart", newest.expiry(), own.expiry());
-            renewed.run();
+                    + " of synod.peer.ssl-bundle before then, and before a restart", expiry, own.expiry());
             return;
         }
         if (isEarly(newest)) {
@@ -70,6 +71,13 @@ public final class Certificates {
                     + " node before then", newest.start());
         }
         useOnceValid(newest, version);
+    }
+
+    /** A chain may have an expired certificate of an authority that peers do not need. */
+    private Instant expiryForPeers(Credentials credentials) {
+        return refusalOfCaller(credentials.chain().toArray(X509Certificate[]::new)).isEmpty()
+                ? credentials.expiry()
+                : credentials.expiryOfChain();
     }
 
     /** Looks at the clock again and again, since it may be corrected meanwhile. */

@@ -27,6 +27,11 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain, X509Exten
         return chain.getFirst().getNotAfter().toInstant();
     }
 
+    /** When the first certificate of the chain expires. */
+    Instant expiryOfChain() {
+        return chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow();
+    }
+
     /** Does not include the key. */
     @Override
     public String toString() {

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What does a node do with a new certificate that is not valid yet? */
+/** What does a node do with a new certificate that is not valid now? */
 class EarlyCertificateTest {
 
     private Instant now = Instant.now();
@@ -54,6 +56,29 @@ class EarlyCertificateTest {
 
         assertThat(presentedAfterHours(1)).isEqualTo(first.chain().getFirst());
         assertThat(presentedAfterHours(1)).isEqualTo(valid.chain().getFirst());
+    }
+
+    /** Operators wait for the report before they remove the old authority. */
+    @Test
+    void anExpiredOneIsNotReportedAsARenewal() {
+        var renewals = new AtomicInteger();
+        node.tell(renewals::incrementAndGet, _ -> {});
+
+        node.renew(validFromHour(-49));
+
+        assertThat(renewals).hasValue(0);
+    }
+
+    @ParameterizedTest(name = "peers need the intermediate: {0}")
+    @ValueSource(booleans = {false, true})
+    void itKeepsTheOldOneIfPeersWouldRefuseAnExpiredIntermediate(boolean isNeeded) throws SSLException {
+        var issuer = new Authority("intermediate");
+        var valid = Authority.credentials(issuer.certificate("localhost"), isNeeded ? authority : issuer);
+        var expired = issuer.signedBy(authority, now.minus(Duration.ofHours(1))).getCertificate();
+
+        node.renew(new Credentials(valid.key(), List.of(valid.chain().getFirst(), expired), valid.roots()));
+
+        assertThat(presentedAfterHours(0)).isEqualTo((isNeeded ? first : valid).chain().getFirst());
     }
 
     private Credentials validFromHour(int hour) {
