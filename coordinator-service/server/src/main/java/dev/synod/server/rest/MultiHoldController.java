@@ -78,8 +78,11 @@ class MultiHoldController {
     @ApiOperation(
             description = "Shows a hold of several locks.", body = MultiHold.class, problems = ProblemType.NO_SUCH_HOLD)
     Result<MultiHold> show(@PathVariable String hold, HttpServletRequest request) {
-        requireRight(hold, Operation.READ_LOCKS, request);
-        return locks.multiHold(hold, contexts.of(request));
+        return locks.multiHold(hold, contexts.of(request)).map(found -> {
+            var names = found.locks().stream().map(MultiHold.Share::lock).toList();
+            Authorization.requireEach(request, Operation.READ_LOCKS, names);
+            return found;
+        });
     }
 
     @DeleteMapping
@@ -96,7 +99,7 @@ class MultiHoldController {
             return releaseAll(hold, request);
         }
         return Deferred.blocking(() -> {
-            requireRight(hold, Operation.ACQUIRE_LOCKS, request);
+            requireRight(hold, request);
             return releaseAll(hold, request).await();
         });
     }
@@ -115,7 +118,7 @@ class MultiHoldController {
             @PathVariable String hold,
             @RequestBody(required = false) @Nullable EmptyRequest body,
             HttpServletRequest request) {
-        requireRight(hold, Operation.ACQUIRE_LOCKS, request);
+        requireRight(hold, request);
         return locks.renewAll(hold, contexts.of(request));
     }
 
@@ -123,12 +126,13 @@ class MultiHoldController {
      * Refuses a caller that lacks the right to one of the hold's locks. A caller with the right to all locks needs no
      * request to the node; without a callers file, every caller has it. For others, this waits for the node.
      */
-    private void requireRight(String hold, Operation operation, HttpServletRequest request) {
-        if (Caller.of(request).mayAll(operation, "")) {
+    private void requireRight(String hold, HttpServletRequest request) {
+        if (Caller.of(request).mayAll(Operation.ACQUIRE_LOCKS, "")) {
             return;
         }
         switch (locks.locksOf(hold, contexts.of(request))) {
-            case Result.Ok<List<String>> held -> Authorization.requireEach(request, operation, held.body());
+            case Result.Ok<List<String>> held ->
+                Authorization.requireEach(request, Operation.ACQUIRE_LOCKS, held.body());
             case Result.Failed<List<String>> failed -> throw new InvalidRequestException(failed.problem());
         }
     }
