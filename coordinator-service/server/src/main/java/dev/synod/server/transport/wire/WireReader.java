@@ -26,8 +26,8 @@ public final class WireReader<M extends MessageLite> {
     public static final WireReader<Wire.Welcome> WELCOMES =
             new WireReader<>(Wire.Welcome.parser(), Wire.Welcome::getDescriptor);
 
-    /** The largest message of a node renews 20,000 sessions, with three fields each. */
-    private static final int MOST_FIELDS = 100_000;
+    /** The largest message of a node renews 40,000 sessions, with three fields each. */
+    private static final int MOST_FIELDS = 125_000;
 
     /** The deepest message of a node has five levels. */
     private static final int MOST_DEPTH = 10;

@@ -33,11 +33,12 @@ final class WireReaderTest {
         assertThat(isRead(Wire.PeerMessage.newBuilder().setOverloaded(numbers))).isFalse();
     }
 
+    /** A node admits twice as many renewals as other requests. */
     @Test
     void theMostSessionsThatANodeRenewsAtOnceAreRead() {
         var session = Wire.Session.newBuilder().setProcess("shop").setOpened(1).build();
         var question = Wire.AskPosition.newBuilder()
-                .addAllRenewals(Collections.nCopies(NodeSettings.Limits.STANDARD.waiters(), session));
+                .addAllRenewals(Collections.nCopies(2 * NodeSettings.Limits.STANDARD.waiters(), session));
 
         assertThat(isRead(Wire.PeerMessage.newBuilder().setAskPosition(question))).isTrue();
     }
