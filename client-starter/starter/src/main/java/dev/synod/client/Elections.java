@@ -6,7 +6,12 @@ import java.util.function.Consumer;
 /** The elections in which this process is a candidate. */
 public interface Elections {
 
-    /** Enters an election, and enters it again with each new session. Returns the same candidacy for the same name. */
+    /**
+     * Enters an election, and enters it again with each new session. Returns the same candidacy for the same name.
+     *
+     * <p>The process keeps each candidacy and its metrics until it ends, also after a withdrawal. So use few names. For
+     * work on one order or one customer, use a lock.
+     */
     Candidacy stand(String election);
 
     /**

@@ -28,7 +28,7 @@ public interface Events {
     /**
      * An event to publish.
      *
-     * @param type any text, such as {@code order.placed}
+     * @param type any text, such as {@code order.placed}. It is a tag of the metrics, so it should contain no id
      * @param key what the event is about
      * @param data any object that can be written as JSON
      */

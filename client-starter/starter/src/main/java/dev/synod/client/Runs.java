@@ -10,7 +10,7 @@ public interface Runs {
 
     /**
      * Claims a run. Returns empty if another process has it, if it is over, or if {@code claim} says that it may not
-     * overlap with another run that is still claimed.
+     * overlap with another run that is still claimed. Use few job names: each is a tag of the metrics.
      *
      * @throws SynodException.Refused with {@code JOB_PAUSED} if an operator has paused the job
      */

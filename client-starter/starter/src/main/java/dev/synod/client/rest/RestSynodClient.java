@@ -43,6 +43,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     private static final int USUAL_PAGE = 100;
     private static final long PAGE_CHARACTERS = 2_000_000;
 
+    /** An application may stop reading a topic while it is behind, so {@link #largerPages} needs a limit. */
+    private static final int MOST_TOPICS = 1_000;
+
     private final Json json = new Json();
     private final RestSettings settings;
     private final Endpoints endpoints;
@@ -206,6 +209,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
             largerPages.remove(topic);
         } else {
             long fitting = PAGE_CHARACTERS * events.size() / answer.body().length();
+            if (largerPages.size() >= MOST_TOPICS) {
+                largerPages.clear();
+            }
             largerPages.put(topic, (int) Math.max(USUAL_PAGE, Math.min(LARGEST_PAGE, fitting)));
         }
         return events;
