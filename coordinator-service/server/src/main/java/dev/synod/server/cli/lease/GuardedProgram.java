@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a program while something lasts, and ends the program if that is lost.
@@ -79,6 +80,8 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
                 lost.complete(lease.keepAlive());
             } catch (InterruptedException over) {
                 // The program has ended, so there is nothing to renew.
+            } catch (RuntimeException | Error failure) {
+                lost.complete("the renewals have failed with " + failure);
             }
         });
         try {
@@ -97,7 +100,14 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
                 return ExitCode.LOCK_LOST;
             }
         } catch (InterruptedException stopped) {
-            ProcessTermination.of(running, RenewedLease.LONGEST_STOP);
+            long toStop = RenewedLease.toStop(lease.ttl()).toNanos();
+            var overdue = lost.thenCompose(why -> new CompletableFuture<String>()
+                    .completeOnTimeout(why, toStop, TimeUnit.NANOSECONDS));
+            ProcessTermination.of(running, RenewedLease.LONGEST_STOP, overdue);
+            if (lost.isDone()) {
+                tell("lost while the command was being stopped: " + lost.join());
+                return ExitCode.LOCK_LOST;
+            }
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } finally {
