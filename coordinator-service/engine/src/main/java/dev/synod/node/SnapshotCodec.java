@@ -9,10 +9,13 @@ import dev.synod.paxos.ConfigurationCodec;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
@@ -112,6 +115,15 @@ public final class SnapshotCodec {
         boolean isLarge = state.memory() > LARGE;
         var out = isLarge ? new Writer(before + state.writeTo(Writer.counting()).size() + after) : new Writer();
         return state.writeTo(out.skip(before)).skip(after).bytes();
+    }
+
+    /** Reads only as far as the last slot, and verifies nothing. Empty if no snapshot of this version begins so. */
+    public static OptionalLong lastSlot(InputStream in) throws IOException {
+        int length = 2 * Long.BYTES + Integer.BYTES;
+        var head = ByteBuffer.wrap(in.readNBytes(length));
+        return head.remaining() == length && head.getLong() == MAGIC && head.getInt() == VERSION
+                ? OptionalLong.of(head.getLong())
+                : OptionalLong.empty();
     }
 
     /**

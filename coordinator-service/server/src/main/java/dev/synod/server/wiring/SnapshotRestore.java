@@ -32,6 +32,15 @@ public final class SnapshotRestore implements SnapshotTools {
     }
 
     @Override
+    public long lastSlot(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            return SnapshotCodec.lastSlot(in).orElse(0);
+        } catch (IOException missingOrPrivate) {
+            return 0;
+        }
+    }
+
+    @Override
     public long restore(Wanted wanted) throws Refusal {
         try {
             var members = MemberAddresses.parse(wanted.members());

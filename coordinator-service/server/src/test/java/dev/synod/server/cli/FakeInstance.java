@@ -10,13 +10,16 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import org.springframework.util.function.ThrowingSupplier;
 
 /** Answers requests as a test says, and runs verbs against itself. */
 final class FakeInstance implements AutoCloseable {
@@ -51,6 +54,23 @@ final class FakeInstance implements AutoCloseable {
     FakeInstance answers(String request, Supplier<String> body) {
         answers.put(request, body);
         return this;
+    }
+
+    /** Answers requests for this path with a file and its digest. */
+    FakeInstance serves(String path, byte[] file) {
+        server.createContext(path, exchange -> {
+            exchange.getResponseHeaders().set("Synod-Position", "7");
+            exchange.getResponseHeaders().set("Repr-Digest", "sha-256=:" + sha256(file) + ":");
+            exchange.sendResponseHeaders(200, file.length);
+            exchange.getResponseBody().write(file);
+            exchange.close();
+        });
+        return this;
+    }
+
+    private static String sha256(byte[] bytes) {
+        var digest = ThrowingSupplier.of(() -> MessageDigest.getInstance("SHA-256")).get();
+        return Base64.getEncoder().encodeToString(digest.digest(bytes));
     }
 
     String url() {

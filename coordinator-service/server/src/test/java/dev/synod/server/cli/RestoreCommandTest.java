@@ -6,6 +6,7 @@ import dev.synod.server.cli.command.SnapshotTools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,11 @@ class RestoreCommandTest {
 
         @Override
         public long check(byte[] snapshot) {
+            return 1;
+        }
+
+        @Override
+        public long lastSlot(Path file) {
             return 1;
         }
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the file is complete and on disk",
-            " 1:the snapshot is not complete, or the file cannot be written; no file was written",
+            " 1:the snapshot is incomplete, empty or older than the file, or the file cannot be written",
             "69:no instance answered",
             "77:the instance refused"
         },
@@ -42,7 +42,7 @@ public final class SnapshotCommand extends InstanceCommand {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "the file to write; an old one is replaced only by a complete one")
+            description = "the file to write; an old one is replaced only by a complete one that is not older")
     private Path file = Path.of("synod.snapshot");
 
     public SnapshotCommand(SnapshotTools backups) {
@@ -67,6 +67,16 @@ public final class SnapshotCommand extends InstanceCommand {
         }
         try {
             long through = backups.check(download.bytes());
+            if (through == 0) {
+                return failed("this instance has no state yet, so nothing was saved. Give --url a voter that has its"
+                        + " data; synod status shows them");
+            }
+            long saved = backups.lastSlot(file);
+            if (saved > through) {
+                return failed(file + " has the state through slot " + saved + ", but this instance only through slot "
+                        + through + ", so nothing was saved. If the instance lags, use another --url. If its cluster"
+                        + " is new, name another file");
+            }
             write(file, download.bytes());
             out().println(
                     "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));
@@ -99,6 +109,16 @@ public final class SnapshotCommand extends InstanceCommand {
             Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(beside);
+        }
+        syncDirectoryOf(file);
+    }
+
+    /** Without this, a power failure could undo the renaming. */
+    private static void syncDirectoryOf(Path file) {
+        try (var directory = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
+            directory.force(true);
+        } catch (IOException unsupported) {
+            // Windows and some network file systems cannot do it, nor can a user who may only add files.
         }
     }
 

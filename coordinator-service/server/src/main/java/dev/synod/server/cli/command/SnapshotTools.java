@@ -8,6 +8,9 @@ public interface SnapshotTools {
     /** Checks that the bytes are a complete snapshot, and returns its last slot. */
     long check(byte[] snapshot) throws Refusal;
 
+    /** The last slot of the snapshot in a file, without a check; 0 if the file has none, or cannot be read. */
+    long lastSlot(Path file);
+
     /** Creates a node of a new cluster, and returns the slot after which that cluster begins. */
     long restore(Wanted wanted) throws Refusal;
 

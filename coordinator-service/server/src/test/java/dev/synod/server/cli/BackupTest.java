@@ -1,0 +1,81 @@
+package dev.synod.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.SnapshotCodec;
+import dev.synod.node.SnapshotContents;
+import dev.synod.paxos.Configuration;
+import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
+import dev.synod.paxos.SnapshotMetadata;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Does a daily {@code synod snapshot} keep the last good backup after the cluster has lost its data? */
+class BackupTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void anInstanceThatKnowsNothingGivesNoBackup() {
+        var run = backUp(0);
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.said()).contains("has no state", "--url");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void anEarlierStateDoesNotReplaceALaterOne() throws IOException {
+        Files.write(file(), snapshotThrough(500));
+
+        var run = backUp(2);
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.said()).contains("through slot 500", "only through slot 2", "another file");
+        assertThat(file()).hasBinaryContent(snapshotThrough(500));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {500, 501})
+    void theSameOrALaterStateReplacesIt(long slot) throws IOException {
+        Files.write(file(), snapshotThrough(500));
+
+        assertThat(backUp(slot).exitCode()).isZero();
+        assertThat(file()).hasBinaryContent(snapshotThrough(slot));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a file that is longer than the head of a snapshot"})
+    void aFileThatIsNoSnapshotIsReplaced(String content) throws IOException {
+        Files.writeString(file(), content);
+
+        assertThat(backUp(2).exitCode()).isZero();
+        assertThat(file()).hasBinaryContent(snapshotThrough(2));
+    }
+
+    private Path file() {
+        return directory.resolve("backup");
+    }
+
+    private FakeInstance.Run backUp(long slot) {
+        try (var instance = new FakeInstance()) {
+            return instance.serves("/v1/cluster/snapshot", snapshotThrough(slot)).run("snapshot", file().toString());
+        }
+    }
+
+    private static byte[] snapshotThrough(long slot) {
+        var members = Configuration.founding(new TreeMap<>(Map.of(new NodeId(1), "a:7172")));
+        var empty = new SnapshotContents(SnapshotMetadata.of(members), new CoordinationState());
+        return SnapshotCodec.encode(slot == 0 ? empty : empty.raised(new Slot(slot), members));
+    }
+}
