@@ -10,7 +10,8 @@ import reactor.util.context.ContextView;
 
 /**
  * Publishes each element before the subscriber gets it, or after the commit if the subscription is part of a
- * transaction. Loaded only if Reactor is on the class path.
+ * transaction. A reactive transaction counts before the blocking one of a caller that waits for it. Loaded only
+ * if Reactor is on the class path.
  */
 final class ReactorEvents {
 
@@ -22,10 +23,11 @@ final class ReactorEvents {
             var transaction = CallerTransaction.of(context);
             return results.flux(publisher).concatMap(value -> {
                 var publish = call.prepare(known, value);
-                var told = transaction.isPending()
+                var now = uncancellable(publish, context);
+                var otherwise = transaction.isPending()
                         ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish))
-                        : ReactiveTransactionEnd.afterCommit(uncancellable(publish, context));
-                return told.thenReturn(value);
+                        : now;
+                return ReactiveTransactionEnd.afterCommit(now, otherwise).thenReturn(value);
             });
         }));
     }

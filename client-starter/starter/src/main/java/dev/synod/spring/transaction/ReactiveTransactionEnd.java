@@ -17,11 +17,11 @@ public final class ReactiveTransactionEnd {
     private ReactiveTransactionEnd() {}
 
     /**
-     * Runs the task after the commit of the subscriber's transaction, or now if none is pending. It then completes
-     * before this does.
+     * Runs the task after the commit of the subscriber's transaction. If none is pending, it runs {@code otherwise}
+     * now, which then completes before this does.
      */
-    public static Mono<Void> afterCommit(Mono<Void> task) {
-        return HAS_TRANSACTIONS ? ReactiveTransactionTasks.afterCommit(task) : task;
+    public static Mono<Void> afterCommit(Mono<Void> task, Mono<Void> otherwise) {
+        return HAS_TRANSACTIONS ? ReactiveTransactionTasks.afterCommit(task, otherwise) : otherwise;
     }
 
     /** The locks that a call has from its caller: those of the subscriber's transaction, if one is pending. */

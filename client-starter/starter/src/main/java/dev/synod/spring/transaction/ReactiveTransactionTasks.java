@@ -42,10 +42,10 @@ final class ReactiveTransactionTasks implements TransactionSynchronization, Prio
         this.transaction = transaction;
     }
 
-    static Mono<Void> afterCommit(Mono<Void> task) {
+    static Mono<Void> afterCommit(Mono<Void> task, Mono<Void> otherwise) {
         return current().flatMap(tasks -> {
             if (tasks.isEmpty() || tasks.get().isCommitted) {
-                return task;
+                return otherwise;
             }
             tasks.get().afterCommit.add(task);
             return Mono.empty();

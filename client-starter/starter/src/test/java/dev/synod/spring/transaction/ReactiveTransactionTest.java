@@ -32,6 +32,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -41,6 +43,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.SimpleTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -98,6 +101,22 @@ class ReactiveTransactionTest {
                     shop.sell("three").then(Mono.<String>error(new IllegalStateException("no"))));
             assertThatThrownBy(failing::block).hasMessage("no");
             assertThat(story).containsExactly("begin", "rollback");
+        });
+    }
+
+    @Test
+    void eventsWaitForTheReactiveTransactionInsideABlockingOne() {
+        var h2 = new DriverManagerDataSource("jdbc:h2:mem:");
+        with((shop, transaction) -> {
+            new TransactionTemplate(new JdbcTransactionManager(h2)).executeWithoutResult(outer -> {
+                shop.lockedFlux(shop.sellAllAndFail()).onErrorComplete().blockLast();
+                shop.lockedFlux(shop.sellAll()).blockLast();
+                shop.sell("three").block();
+                story.add("outer commit");
+            });
+
+            assertThat(story).containsExactly("begin", "rollback", "begin", "commit", "published one", "published two",
+                    "outer commit", "published three");
         });
     }
 
