@@ -3,12 +3,15 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Event;
+import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.aop.KeyNames;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -142,6 +145,21 @@ class CausalEventTest {
         sold.join();
 
         assertThat(told(before).get(0).stamp().vector().compare(known.stamp().vector()))
+                .isEqualTo(Relation.AFTER);
+    }
+
+    /** A listener has a context of its own, which ends before the transaction of its cursor does. */
+    @Test
+    void itHappensAfterWhatTheCallKnewAlthoughTheCommitKnowsLess(SynodControl synod) {
+        var known = new ArrayList<Event>();
+        synod.otherTakesLock("safe");
+
+        transaction.executeWithoutResult(status -> CausalContextHolder.runWith(CausalContext.EMPTY, () -> {
+            known.addAll(events.after("synod.locks", 0, Duration.ZERO));
+            till.sellInTransaction("anna");
+        }));
+
+        assertThat(told(before).get(0).stamp().vector().compare(known.get(known.size() - 1).stamp().vector()))
                 .isEqualTo(Relation.AFTER);
     }
 

@@ -71,9 +71,11 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
         }
 
         private void publishAfterCommit(Publication publication) {
+            var known = CausalContextHolder.current(); // a listener's context ends before its transaction
             TransactionEnd.afterCommit(new Runnable() {
                 @Override
                 public void run() {
+                    CausalContextHolder.learn(known);
                     publish(publication);
                 }
 
