@@ -11,7 +11,8 @@ public interface Events {
 
     /**
      * Publishes an event, at most once. It counts as later than all events that the current thread knows of.
-     * One interrupt does not stop the request; the thread keeps its flag.
+     * It does not wait for a transaction, and a rollback does not undo it. One interrupt does not stop the request; the
+     * thread keeps its flag.
      *
      * @throws SynodException.UnknownOutcome if it may have been published or not. Another call may publish it twice
      */

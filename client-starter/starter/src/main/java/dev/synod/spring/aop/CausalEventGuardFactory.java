@@ -76,7 +76,8 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
             throw new MisusedAnnotationException(
                     method,
                     "is @CausalEvent but returns nothing, so there is nothing to publish",
-                    "Return the event's data, or publish the event with the bean dev.synod.client.Events.");
+                    "Return the event's data, or publish the event with the bean dev.synod.client.Events."
+                            + " That bean does not wait for a commit.");
         }
     }
 
