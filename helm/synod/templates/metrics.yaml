@@ -9,7 +9,8 @@ spec:
   selector:
     matchLabels: {{- include "synod.selector" (list . "peers") | nindent 6 }}
   endpoints:
-    - {port: health, path: /actuator/prometheus, interval: 15s}
+    # The operator has a label `endpoint` too, which would replace that of the requests.
+    - {port: health, path: /actuator/prometheus, interval: 15s, honorLabels: true}
 {{- end }}
 {{- $alerts := .Files.Get "alerts/synod.yaml" }}
 {{- if and .Values.metrics.alerts $alerts }}

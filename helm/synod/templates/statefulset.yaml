@@ -34,10 +34,18 @@ spec:
       {{- with .Values.voters.tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- if .Values.voters.apart }}
+      affinity: # a spread constraint would put two of three voters on one machine if there are only two
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {{- include "synod.selector" (list . "voter") | nindent 18 }}
+      {{- end }}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          whenUnsatisfiable: {{ ternary "DoNotSchedule" "ScheduleAnyway" .Values.voters.apart }}
+          whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{- include "synod.selector" (list . "voter") | nindent 14 }}
         - topologyKey: topology.kubernetes.io/zone

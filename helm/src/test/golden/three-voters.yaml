@@ -188,10 +188,19 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
+      affinity: # a spread constraint would put two of three voters on one machine if there are only two
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: synod
+                  app.kubernetes.io/instance: synod
+                  app.kubernetes.io/component: voter
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
+          whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
