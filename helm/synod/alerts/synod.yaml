@@ -4,10 +4,10 @@ groups:
   - name: synod
     rules:
       - alert: SynodNoPresident
-        # Nodes that are all down or gone report nothing. Then it uses their last hour, or the failed scrapes.
+        # Nodes that are all down or gone report nothing. Then it remembers them for six hours.
         expr: >-
           max by (namespace, job) (synod_presiding) == 0
-          or (max by (namespace, job) (last_over_time(synod_presiding[1h]) or up{job=~".*synod.*"} == 0)
+          or (max by (namespace, job) (last_over_time(synod_presiding[6h]))
           unless max by (namespace, job) (synod_presiding))
         for: 30s
         labels:
@@ -30,12 +30,12 @@ groups:
             The last lines of its log say why it ended. The other nodes go on while a majority is up. Start this one
             again with its old data, or remove it and add a new one under a new id.
       - alert: SynodVotesMissing
-        expr: (sum by (namespace, job) (synod_voting) > 0) < max by (namespace, job) (synod_members)
+        expr: (sum by (namespace, job) (synod_voting) / max by (namespace, job) (synod_members) > 0) < 1
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: Only {{ $value }} members vote. The next failure or restart may stop the cluster.
+          summary: Only {{ $value | humanizePercentage }} of the members vote. The next failure may stop the cluster.
           description: >-
             A member is down or gone, or has a new disk. Such a node may be ready all the same, so pause upgrades and
             drains. synod doctor names the member and the remedy.

@@ -11,20 +11,15 @@ tests:
       - {series: 'synod_presiding{job="synod-gone", instance="a"}', values: 1x4 stale}
       - {series: 'synod_presiding{job="synod-well", instance="a"}', values: 1x4 stale}
       - {series: 'synod_presiding{job="synod-well", instance="b"}', values: 0x4 1x10}
-      - {series: 'up{job="synod-never-started", instance="a"}', values: _x5 0 0 stale}
     promql_expr_test:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 3m30s
         exp_samples: [{labels: '{alertname="SynodNoPresident"}', value: 2}]
-      - expr: count by (job) (ALERTS{alertstate="firing", job!="synod"})
-        eval_time: 3m
-        exp_samples: [{labels: '{job="synod-gone"}', value: 1}, {labels: '{job="synod-never-started"}', value: 1}]
   - name: SynodInstanceDown
     interval: 30s
     input_series:
       - {series: 'up{job="synod", instance="a"}', values: 1x4 0x10}
-      - {series: 'synod_presiding{job="synod", instance="b"}', values: 1x14}
     promql_expr_test:
       - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 3m}
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
