@@ -163,8 +163,8 @@ final class VerifiedJwts {
         }
     }
 
-    private void add(TokenHash hash, Claims claims, Instant now) {
-        if (tokens.size() >= MOST) {
+    private synchronized void add(TokenHash hash, Claims claims, Instant now) {
+        if (tokens.size() >= MOST && !tokens.containsKey(hash)) {
             makeRoom(now);
         }
         tokens.put(hash, new Verified(claims, now));

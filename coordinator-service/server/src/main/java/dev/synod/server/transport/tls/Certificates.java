@@ -61,9 +61,10 @@ public final class Certificates {
         trust.renew(newest.roots());
         var now = clock.instant();
         var expiry = expiryForPeers(newest);
-        if (expiry.isBefore(now) && expiryForPeers(own).isAfter(now)) {
+        var ownExpiry = expiryForPeers(own);
+        if (expiry.isBefore(now) && ownExpiry.isAfter(now)) {
             LOG.warn("the new certificate expired at {}, so peers get the old one, which expires at {}. Renew the files"
-                    + " of synod.peer.ssl-bundle before then, and before a restart", expiry, own.expiry());
+                    + " of synod.peer.ssl-bundle before then, and before a restart", expiry, ownExpiry);
             return;
         }
         if (isEarly(newest)) {
