@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -140,11 +141,16 @@ final class ClusterOfProcesses implements AutoCloseable {
 
     /** The node that all running ones take for the president. */
     int president() {
+        return president(InstanceProcess::isAlive);
+    }
+
+    /** The node that all of these take for the president. */
+    int president(Predicate<InstanceProcess> asked) {
         var agreed = new ArrayList<Integer>();
         Await.until("one president", START, () -> {
             agreed.clear();
             nodes().stream()
-                    .filter(InstanceProcess::isAlive)
+                    .filter(asked)
                     .map(node -> node.get("/v1/cluster").json().path("president").asInt(0))
                     .distinct()
                     .forEach(agreed::add);

@@ -37,7 +37,8 @@ class EventsEndurance {
             for (int kill = 1; kill <= KILLS; kill++) {
                 int reached = EVENTS * kill / (KILLS + 1);
                 Await.until(reached + " events", Duration.ofMinutes(10), () -> published(gossips) >= reached);
-                var president = cluster.node(cluster.president());
+                // The node that was killed last may still be starting.
+                var president = cluster.node(cluster.president(InstanceProcess::isReady));
                 president.kill();
                 president.start();
             }
@@ -48,7 +49,7 @@ class EventsEndurance {
             assertThat(told).hasSizeGreaterThanOrEqualTo(EVENTS);
             var stamps = new HashMap<String, CausalStamp>();
             for (var node : cluster.nodes()) {
-                var read = new Reading(node).all(Gossip.TOPICS);
+                var read = new Reading(node.awaitReady(ClusterOfProcesses.START)).all(Gossip.TOPICS);
                 assertThat(read.size()).as("events at a node").isEqualTo(told.size());
                 told.forEach(event -> assertThat(read)
                         .as(event.id())
