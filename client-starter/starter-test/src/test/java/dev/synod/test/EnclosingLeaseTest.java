@@ -3,8 +3,11 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
+import dev.synod.client.Events;
 import dev.synod.client.HeldLock;
+import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Locks;
 import dev.synod.spring.DistributedLock;
@@ -12,12 +15,14 @@ import dev.synod.spring.Fenced;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.WhenLost;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.fence.FenceFilter;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceHeader;
 import dev.synod.spring.fence.StaleFencingTokenException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +44,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.function.ThrowingSupplier;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Work has lost its lease, and then gets another one, whose token is the newest. */
@@ -171,6 +177,41 @@ class EnclosingLeaseTest {
         assertThat(store.rows()).containsExactly("next");
     }
 
+    /** With the publisher's token, the write would pass the guard row of the subscriber's own lock. */
+    @Test
+    void theSubscriberOfAPublisherKeepsItsOwnLease(@Autowired Books books) {
+        var seen = new ArrayList<String>();
+        Runnable look = () -> seen.add(CurrentLease.current().map(Lease::name).orElse("none"));
+
+        books.locking(() -> books.listing(Flux.just("row").doOnNext(row -> look.run()))
+                .doOnNext(row -> look.run())
+                .count()
+                .block());
+        books.locking(() -> books.publishing(look).doOnTerminate(look).thenReturn("done").block());
+        books.locking(() -> books.listing(Flux.error(new IllegalStateException()))
+                .doOnError(failure -> look.run())
+                .onErrorComplete()
+                .count()
+                .block());
+
+        assertThat(seen).containsExactly("keeper", "paper", "keeper", "paper", "paper");
+    }
+
+    @Test
+    void aRunThatLosesItsLeadAfterAnElementHasNotSucceeded(@Autowired Books books, @Autowired Events events) {
+        var begun = new CompletableFuture<String>();
+        var run = books.importing().doOnNext(begun::complete).then().toFuture();
+        begun.join();
+
+        synod.otherLeads("keeper");
+
+        assertThatThrownBy(run::join).hasCauseInstanceOf(LeaseLostException.class);
+        await().untilAsserted(() -> assertThat(events.after("synod.runs", 0, Duration.ZERO))
+                .filteredOn(event -> event.type().equals("run.finished") && event.key().orElseThrow().equals("import"))
+                .singleElement()
+                .satisfies(event -> assertThat(event.data()).asString().contains("failed", "cancelled")));
+    }
+
     @Test
     void aLossDuringTheWaitForAConnectionCounts(
             @Autowired Books books, @Autowired ConfigurableTransactionManager manager) {
@@ -254,6 +295,18 @@ class EnclosingLeaseTest {
         @LeaderOnly("keeper")
         public Mono<Void> publishing(Runnable work) {
             return Mono.fromRunnable(work);
+        }
+
+        @LeaderOnly("keeper")
+        public Flux<String> listing(Flux<String> rows) {
+            return rows;
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @LeaderOnly(value = "keeper", whenLost = WhenLost.CANCEL)
+        @OncePerCluster("import")
+        public Flux<String> importing() {
+            return Flux.just("first").concatWith(Mono.never());
         }
 
         @DistributedLock(name = "paper")

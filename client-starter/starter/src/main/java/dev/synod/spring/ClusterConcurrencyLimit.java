@@ -15,6 +15,7 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>A call counts until its work has ended: with a stage, a future or a publisher, until that is complete, and in a
  * transaction of the caller, until that has ended too. If a process dies, its calls count until its session expires.
+ * Publishers and suspending functions in one transaction share a place, even if they work in parallel.
  *
  * <p>If a deployment changes the limit, the old one applies to all processes until no such call works for a moment. If
  * there is always one, change the name together with the limit: until the deployment is over, both count separately.

@@ -65,6 +65,8 @@ import org.springframework.core.annotation.AliasFor;
  * function. Transactions that a {@code TransactionalOperator} or a Spring Data repository begins inside the call are
  * not seen, so put {@code @Transactional} on the locked method. In one reactive transaction, make the first calls for
  * the same lock one after the other: with {@code zip}, one of them waits for the other's transaction and fails.
+ * Later calls share the transaction's lock, so they do not exclude each other: use {@code concatMap}, not
+ * {@code flatMap}. The same holds for publishers inside a blocking transaction.
  *
  * <p>Begin a reactive transaction around the call with {@code @Transactional}, too. If its subscriber cancels before
  * the commit, the lock is released without waiting for the rollback. A {@code TransactionalOperator} does not report

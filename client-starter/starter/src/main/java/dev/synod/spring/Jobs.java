@@ -25,6 +25,9 @@ public interface Jobs {
      * that process runs it again. That also holds if the caller's transaction does not commit, or if the session
      * ends before Synod has heard of the success. That transaction fails if the run is lost when its commit begins.
      *
+     * <p>The run gives {@link Fenced} its token, as with {@link OncePerCluster}. For that of a lock which the task
+     * acquires in code, use {@code CurrentLease.with}.
+     *
      * <p>Use few names, never one for each user or order. The cluster remembers about 100,000 former jobs, and once it
      * has forgotten one, it runs no new task any more. A task whose job was deleted does not run again either, even if
      * it has never succeeded.

@@ -123,6 +123,27 @@ public final class CurrentLease {
         return outer;
     }
 
+    /** The leases of the current thread, for {@link #outside}. */
+    static @Nullable Scope scope() {
+        return CURRENT.get();
+    }
+
+    /** If the thread is in a publisher's scope, runs a step of its subscriber under the leases from before it. */
+    @SuppressWarnings("ReferenceEquality")
+    static void outside(@Nullable Scope ofPublisher, Runnable step) {
+        var current = CURRENT.get();
+        var found = current;
+        while (found != null && found != ofPublisher) {
+            found = found.outer();
+        }
+        leave(found == null ? current : found.outer());
+        try {
+            step.run();
+        } finally {
+            leave(current);
+        }
+    }
+
     static void leave(@Nullable Scope outer) {
         if (outer == null) {
             CURRENT.remove();

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -49,7 +50,7 @@ final class ReactorCalls {
                     subscription -> subscription.run(before),
                     over -> over.end(over.inner.result()),
                     (over, failure) -> over.end(WorkResult.failed(failure)),
-                    Subscription::cancel);
+                    over -> over.cancel(before));
         }));
     }
 
@@ -74,6 +75,10 @@ final class ReactorCalls {
 
         private volatile SkippedCall inner = SkippedCall.UNKNOWN;
         private @Nullable Lease lease;
+
+        /** In which the method is called and subscribed to; null before, and for a shared lock or a permit. */
+        private volatile CurrentLease.@Nullable Scope scope;
+
         private boolean isOver;
         private volatile boolean hasValue;
 
@@ -102,7 +107,8 @@ final class ReactorCalls {
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
-                    .transform(Operators.<Object, Object>lift((work, next) -> new Outside(next, locks, ofSubscriber)))
+                    .transform(Operators.<Object, Object>lift(
+                            (work, next) -> new Outside(next, locks, ofSubscriber, () -> scope)))
                     .contextWrite(context -> context.put(Subscription.class, locks)
                             .put(CallerTransaction.class, transaction)
                             .put(InnerCommits.class, commits));
@@ -144,6 +150,7 @@ final class ReactorCalls {
             Publisher<Object> work = subscriber -> transaction.during(() -> {
                 var outer = CurrentLease.enter(guard, granted);
                 try {
+                    scope = guard.source().isExclusive() ? CurrentLease.scope() : null;
                     inner = guard.inner(invocation);
                     LockUse.with(locks, () -> {
                         result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted))
@@ -192,9 +199,12 @@ final class ReactorCalls {
             }
         }
 
-        /** After a value, the subscriber has what it wanted, as {@code Mono.from}. Before, the work was broken off. */
-        Mono<Void> cancel() {
-            return end(hasValue ? WorkResult.DONE : cancelled());
+        /**
+         * After a value, the subscriber has what it wanted, as {@code Mono.from}. The work was broken off if there
+         * was none, or if an annotation further outside has lost its lease.
+         */
+        Mono<Void> cancel(OuterLeases before) {
+            return end(hasValue && before.areValid() ? WorkResult.DONE : cancelled());
         }
 
         private static WorkResult cancelled() {
@@ -220,25 +230,41 @@ final class ReactorCalls {
         }
     }
 
-    /** Passes elements on without the locks of the work, which its thread has if it emits them while it subscribes. */
+    /** Passes signals on without the lease and the locks of the work, which its thread has while it subscribes. */
     private static final class Outside extends ForwardingSubscriber {
 
         private final Deque<LockUse> ofWork;
         private final Deque<LockUse> ofSubscriber;
+        private final Supplier<CurrentLease.@Nullable Scope> scope;
 
-        Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber) {
+        Outside(
+                CoreSubscriber<? super Object> next,
+                Deque<LockUse> ofWork,
+                Deque<LockUse> ofSubscriber,
+                Supplier<CurrentLease.@Nullable Scope> scope) {
             super(next);
             this.ofWork = ofWork;
             this.ofSubscriber = ofSubscriber;
+            this.scope = scope;
         }
 
         @Override
         public void onNext(Object value) {
             var ofThread = LockUse.ofThread();
             LockUse.with(isOfWork(ofThread) ? ofSubscriber : ofThread, () -> {
-                super.onNext(value);
+                CurrentLease.outside(scope.get(), () -> super.onNext(value));
                 return value;
             });
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            CurrentLease.outside(scope.get(), () -> super.onError(failure));
+        }
+
+        @Override
+        public void onComplete() {
+            CurrentLease.outside(scope.get(), super::onComplete);
         }
 
         /** A subscription inside the work has a copy of its locks. */
