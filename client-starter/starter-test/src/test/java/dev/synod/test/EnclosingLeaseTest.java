@@ -198,6 +198,17 @@ class EnclosingLeaseTest {
     }
 
     @Test
+    void aPublisherKeepsItsLeaseIfItsSubscriberRequestsOrCancelsInOnNext(@Autowired Books books) {
+        var seen = new ArrayList<String>();
+        Runnable look = () -> seen.add(CurrentLease.current().map(Lease::name).orElse("none"));
+        var pages = Flux.just("one", "two", "three").hide().doOnRequest(count -> look.run()).doOnCancel(look);
+
+        books.locking(() -> books.listing(pages).concatMap(Mono::just).take(2, false).count().block());
+
+        assertThat(seen).hasSizeGreaterThan(2).containsOnly("keeper");
+    }
+
+    @Test
     void aRunThatLosesItsLeadAfterAnElementHasNotSucceeded(@Autowired Books books, @Autowired Events events) {
         var begun = new CompletableFuture<String>();
         var run = books.importing().doOnNext(begun::complete).then().toFuture();

@@ -42,7 +42,8 @@ import org.springframework.core.annotation.AliasFor;
  *
  * <p>Blocking calls in such a method have neither the lock nor its fencing token once the work has changed threads. For
  * {@link Fenced}, pass the {@link HeldLock} to {@code CurrentLease.with}. The lock covers the code that produces
- * elements, not the code that collects them.
+ * elements, not the code that collects them. But a collector on Kotlin's {@code Dispatchers.Unconfined} may see it
+ * as its current lease, so give the collector its own with {@code CurrentLease.with}.
  *
  * <p>In a transaction of the caller, call the method before you read or write the same data. The lock does not refresh
  * what the transaction has read before, such as a loaded JPA entity. In MySQL's REPEATABLE READ, that is all rows after

@@ -123,24 +123,29 @@ public final class CurrentLease {
         return outer;
     }
 
-    /** The leases of the current thread, for {@link #outside}. */
+    /** The leases of the current thread. */
     static @Nullable Scope scope() {
         return CURRENT.get();
     }
 
-    /** If the thread is in a publisher's scope, runs a step of its subscriber under the leases from before it. */
+    /** The leases from before this scope if the current thread is in it; otherwise those that the thread has. */
     @SuppressWarnings("ReferenceEquality")
-    static void outside(@Nullable Scope ofPublisher, Runnable step) {
-        var current = CURRENT.get();
-        var found = current;
-        while (found != null && found != ofPublisher) {
-            found = found.outer();
+    static @Nullable Scope outside(@Nullable Scope scope) {
+        for (var each = CURRENT.get(); each != null; each = each.outer()) {
+            if (each == scope) {
+                return each.outer();
+            }
         }
-        leave(found == null ? current : found.outer());
+        return CURRENT.get();
+    }
+
+    static void runIn(@Nullable Scope scope, Runnable step) {
+        var before = CURRENT.get();
+        leave(scope);
         try {
             step.run();
         } finally {
-            leave(current);
+            leave(before);
         }
     }
 

@@ -68,10 +68,6 @@ public final class OuterLeases {
         }
     }
 
-    boolean areValid() {
-        return leases.stream().allMatch(Lease::isValid);
-    }
-
     /** Throws {@link Lost} for the outermost lease that is no longer valid. */
     void requireValid() {
         for (var lease : leases) {

@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -20,6 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.ContextView;
 
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
@@ -50,7 +50,7 @@ final class ReactorCalls {
                     subscription -> subscription.run(before),
                     over -> over.end(over.inner.result()),
                     (over, failure) -> over.end(WorkResult.failed(failure)),
-                    over -> over.cancel(before));
+                    over -> over.cancel(context));
         }));
     }
 
@@ -107,8 +107,8 @@ final class ReactorCalls {
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
-                    .transform(Operators.<Object, Object>lift(
-                            (work, next) -> new Outside(next, locks, ofSubscriber, () -> scope)))
+                    .transform(Operators.<Object, Object>lift((work, next) ->
+                            new Outside(new OutsideLease(next, () -> scope), locks, ofSubscriber)))
                     .contextWrite(context -> context.put(Subscription.class, locks)
                             .put(CallerTransaction.class, transaction)
                             .put(InnerCommits.class, commits));
@@ -203,8 +203,8 @@ final class ReactorCalls {
          * After a value, the subscriber has what it wanted, as {@code Mono.from}. The work was broken off if there
          * was none, or if an annotation further outside has lost its lease.
          */
-        Mono<Void> cancel(OuterLeases before) {
-            return end(hasValue && before.areValid() ? WorkResult.DONE : cancelled());
+        Mono<Void> cancel(ContextView context) {
+            return end(hasValue && !UntilLost.hasCancelled(context) ? WorkResult.DONE : cancelled());
         }
 
         private static WorkResult cancelled() {
@@ -230,41 +230,25 @@ final class ReactorCalls {
         }
     }
 
-    /** Passes signals on without the lease and the locks of the work, which its thread has while it subscribes. */
+    /** Passes elements on without the locks of the work, which its thread has if it emits them while it subscribes. */
     private static final class Outside extends ForwardingSubscriber {
 
         private final Deque<LockUse> ofWork;
         private final Deque<LockUse> ofSubscriber;
-        private final Supplier<CurrentLease.@Nullable Scope> scope;
 
-        Outside(
-                CoreSubscriber<? super Object> next,
-                Deque<LockUse> ofWork,
-                Deque<LockUse> ofSubscriber,
-                Supplier<CurrentLease.@Nullable Scope> scope) {
+        Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber) {
             super(next);
             this.ofWork = ofWork;
             this.ofSubscriber = ofSubscriber;
-            this.scope = scope;
         }
 
         @Override
         public void onNext(Object value) {
             var ofThread = LockUse.ofThread();
             LockUse.with(isOfWork(ofThread) ? ofSubscriber : ofThread, () -> {
-                CurrentLease.outside(scope.get(), () -> super.onNext(value));
+                super.onNext(value);
                 return value;
             });
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            CurrentLease.outside(scope.get(), () -> super.onError(failure));
-        }
-
-        @Override
-        public void onComplete() {
-            CurrentLease.outside(scope.get(), super::onComplete);
         }
 
         /** A subscription inside the work has a copy of its locks. */
