@@ -9,8 +9,6 @@ import dev.synod.paxos.ConfigurationCodec;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -39,9 +37,11 @@ public final class SnapshotCodec {
 
     public static final int VERSION = 1;
 
+    /** The number of bytes before the first rule. */
+    public static final int HEAD = 2 * Long.BYTES + Integer.BYTES + Long.BYTES + 2 * Integer.BYTES;
+
     private static final long MAGIC = 0x53594E4F44534E50L;
     private static final long MAGIC_OF_WRONG = 0x53594E4F44575247L;
-    private static final int HEAD = 2 * Long.BYTES + Integer.BYTES + Long.BYTES + 2 * Integer.BYTES;
 
     /** A state of more bytes in memory is measured before it is written. */
     private static final long LARGE = 4L << 20;
@@ -117,11 +117,10 @@ public final class SnapshotCodec {
         return state.writeTo(out.skip(before)).skip(after).bytes();
     }
 
-    /** Reads only as far as the last slot, and verifies nothing. Empty if no snapshot of this version begins so. */
-    public static OptionalLong lastSlot(InputStream in) throws IOException {
-        int length = 2 * Long.BYTES + Integer.BYTES;
-        var head = ByteBuffer.wrap(in.readNBytes(length));
-        return head.remaining() == length && head.getLong() == MAGIC && head.getInt() == VERSION
+    /** Needs only the first {@link #HEAD} bytes, and verifies nothing. Empty unless they are of this version. */
+    public static OptionalLong lastSlot(byte[] beginning) {
+        var head = ByteBuffer.wrap(beginning);
+        return head.remaining() >= HEAD && head.getLong() == MAGIC && head.getInt() == VERSION
                 ? OptionalLong.of(head.getLong())
                 : OptionalLong.empty();
     }

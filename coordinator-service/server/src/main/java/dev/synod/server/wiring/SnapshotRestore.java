@@ -34,7 +34,7 @@ public final class SnapshotRestore implements SnapshotTools {
     @Override
     public long lastSlot(Path file) {
         try (var in = Files.newInputStream(file)) {
-            return SnapshotCodec.lastSlot(in).orElse(0);
+            return SnapshotCodec.lastSlot(in.readNBytes(SnapshotCodec.HEAD)).orElse(0);
         } catch (IOException missingOrPrivate) {
             return 0;
         }
