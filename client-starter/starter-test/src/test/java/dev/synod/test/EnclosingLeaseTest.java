@@ -186,13 +186,13 @@ class EnclosingLeaseTest {
         books.locking(() -> books.listing(Flux.just("row").doOnNext(row -> look.run()))
                 .doOnNext(row -> look.run())
                 .count()
-                .block());
-        books.locking(() -> books.publishing(look).doOnTerminate(look).thenReturn("done").block());
+                .blockOptional());
+        books.locking(() -> books.publishing(look).doOnTerminate(look).thenReturn("done").blockOptional());
         books.locking(() -> books.listing(Flux.error(new IllegalStateException()))
                 .doOnError(failure -> look.run())
                 .onErrorComplete()
                 .count()
-                .block());
+                .blockOptional());
 
         assertThat(seen).containsExactly("keeper", "paper", "keeper", "paper", "paper");
     }
@@ -203,7 +203,7 @@ class EnclosingLeaseTest {
         Runnable look = () -> seen.add(CurrentLease.current().map(Lease::name).orElse("none"));
         var pages = Flux.just("one", "two", "three").hide().doOnRequest(count -> look.run()).doOnCancel(look);
 
-        books.locking(() -> books.listing(pages).concatMap(Mono::just).take(2, false).count().block());
+        books.locking(() -> books.listing(pages).concatMap(Mono::just).take(2, false).count().blockOptional());
 
         assertThat(seen).hasSizeGreaterThan(2).containsOnly("keeper");
     }
