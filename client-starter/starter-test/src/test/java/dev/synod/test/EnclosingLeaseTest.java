@@ -217,10 +217,31 @@ class EnclosingLeaseTest {
         synod.otherLeads("keeper");
 
         assertThatThrownBy(run::join).hasCauseInstanceOf(LeaseLostException.class);
+        awaitEnd(events, "import", "failed", "cancelled");
+    }
+
+    @Test
+    void aRunThatIsDisposedAfterAnElementHasNotSucceeded(@Autowired Books books, @Autowired Events events) {
+        var run = books.exporting().subscribe();
+        books.hasExported().join();
+
+        run.dispose(); // as Spring's scheduler does at a shutdown
+
+        awaitEnd(events, "export", "failed", "cancelled");
+    }
+
+    @Test
+    void aRunWhoseSubscriberHasAllThatItWantedHasSucceeded(@Autowired Books books, @Autowired Events events) {
+        assertThat(books.sampling().blockFirst()).isEqualTo("first");
+
+        awaitEnd(events, "sample", "succeeded");
+    }
+
+    private static void awaitEnd(Events events, String job, String... words) {
         await().untilAsserted(() -> assertThat(events.after("synod.runs", 0, Duration.ZERO))
-                .filteredOn(event -> event.type().equals("run.finished") && event.key().orElseThrow().equals("import"))
+                .filteredOn(event -> event.type().equals("run.finished") && event.key().orElseThrow().equals(job))
                 .singleElement()
-                .satisfies(event -> assertThat(event.data()).asString().contains("failed", "cancelled")));
+                .satisfies(event -> assertThat(event.data()).asString().contains(words)));
     }
 
     @Test
@@ -287,6 +308,7 @@ class EnclosingLeaseTest {
     static class Books {
 
         private final Store store;
+        private final CompletableFuture<Void> exported = new CompletableFuture<>();
 
         Books(Store store) {
             this.store = store;
@@ -317,6 +339,22 @@ class EnclosingLeaseTest {
         @LeaderOnly(value = "keeper", whenLost = WhenLost.CANCEL)
         @OncePerCluster("import")
         public Flux<String> importing() {
+            return Flux.just("first").concatWith(Mono.never());
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @OncePerCluster("export")
+        public Flux<String> exporting() {
+            return Flux.just("first").concatWith(Mono.<String>never().doOnSubscribe(rest -> exported.complete(null)));
+        }
+
+        public CompletableFuture<Void> hasExported() {
+            return exported;
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @OncePerCluster("sample")
+        public Flux<String> sampling() {
             return Flux.just("first").concatWith(Mono.never());
         }
 

@@ -1,14 +1,17 @@
 package dev.synod.spring.aop;
 
 import dev.synod.spring.aop.CurrentLease.Scope;
+import dev.synod.spring.transaction.LockUse;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 
 /**
- * Hides a publisher's {@link CurrentLease} from its subscriber. The thread has that lease while it subscribes, and a
- * synchronous source runs the subscriber's steps meanwhile. Needs Reactor.
+ * Hides a publisher's {@link CurrentLease} and its locks from its subscriber. The thread has them while it subscribes,
+ * and a synchronous source runs the subscriber's steps meanwhile. Needs Reactor.
  */
 final class OutsideLease extends ForwardingSubscriber {
 
@@ -16,11 +19,24 @@ final class OutsideLease extends ForwardingSubscriber {
     private record Emission(Thread thread, @Nullable Scope scope) {}
 
     private final Supplier<@Nullable Scope> ofPublisher;
+    private final Deque<LockUse> publisherLocks;
+    private final Deque<LockUse> subscriberLocks;
     private volatile @Nullable Emission emission;
 
-    OutsideLease(CoreSubscriber<? super Object> next, Supplier<@Nullable Scope> ofPublisher) {
+    OutsideLease(
+            CoreSubscriber<? super Object> next,
+            Supplier<@Nullable Scope> ofPublisher,
+            Deque<LockUse> publisherLocks,
+            Deque<LockUse> subscriberLocks) {
         super(next);
         this.ofPublisher = ofPublisher;
+        this.publisherLocks = publisherLocks;
+        this.subscriberLocks = subscriberLocks;
+    }
+
+    /** Whether the current thread is passing an element to the subscriber. */
+    boolean isInOnNext() {
+        return emissionOfThread().isPresent();
     }
 
     @Override
@@ -43,7 +59,10 @@ final class OutsideLease extends ForwardingSubscriber {
         var before = emission;
         emission = new Emission(Thread.currentThread(), CurrentLease.scope());
         try {
-            outside(() -> super.onNext(value));
+            LockUse.with(locksOutside(), () -> {
+                outside(() -> super.onNext(value));
+                return value;
+            });
         } finally {
             emission = before;
         }
@@ -65,11 +84,19 @@ final class OutsideLease extends ForwardingSubscriber {
 
     /** A subscriber that requests or cancels in {@code onNext} runs the publisher's code again. */
     private void inside(Runnable step) {
-        var now = emission;
-        if (now != null && now.thread().equals(Thread.currentThread())) {
-            CurrentLease.runIn(now.scope(), step);
-        } else {
-            step.run();
-        }
+        emissionOfThread().ifPresentOrElse(now -> CurrentLease.runIn(now.scope(), step), step);
+    }
+
+    private Optional<Emission> emissionOfThread() {
+        return Optional.ofNullable(emission).filter(now -> now.thread().equals(Thread.currentThread()));
+    }
+
+    /** The thread's locks, unless they are the publisher's. A subscription inside the publisher has a copy of them. */
+    @SuppressWarnings("ReferenceEquality")
+    private Deque<LockUse> locksOutside() {
+        var locks = LockUse.ofThread();
+        boolean isOfPublisher = locks == publisherLocks
+                || locks.stream().anyMatch(use -> publisherLocks.contains(use) && !subscriberLocks.contains(use));
+        return isOfPublisher ? subscriberLocks : locks;
     }
 }

@@ -69,6 +69,10 @@ final class PublisherResults {
         return CorePublisher.class.isAssignableFrom(adapter.getReactiveType()) || isFlow(adapter.getReactiveType());
     }
 
+    boolean isMultiValue() {
+        return adapter.isMultiValue();
+    }
+
     boolean canBeEmpty() {
         return adapter.isMultiValue() || adapter.supportsEmpty();
     }

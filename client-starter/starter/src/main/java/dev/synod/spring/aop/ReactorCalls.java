@@ -14,12 +14,10 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
-import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Scheduler;
-import reactor.util.context.ContextView;
 
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
@@ -50,7 +48,7 @@ final class ReactorCalls {
                     subscription -> subscription.run(before),
                     over -> over.end(over.inner.result()),
                     (over, failure) -> over.end(WorkResult.failed(failure)),
-                    over -> over.cancel(context));
+                    Subscription::cancel);
         }));
     }
 
@@ -80,6 +78,7 @@ final class ReactorCalls {
         private volatile CurrentLease.@Nullable Scope scope;
 
         private boolean isOver;
+        private volatile @Nullable OutsideLease subscriber;
         private volatile boolean hasValue;
 
         /** The result if the lease was lost before the method began, whatever the subscriber then gets. */
@@ -107,8 +106,8 @@ final class ReactorCalls {
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
-                    .transform(Operators.<Object, Object>lift((work, next) ->
-                            new Outside(new OutsideLease(next, () -> scope), locks, ofSubscriber)))
+                    .transform(Operators.<Object, Object>lift(
+                            (work, next) -> subscriber = new OutsideLease(next, () -> scope, locks, ofSubscriber)))
                     .contextWrite(context -> context.put(Subscription.class, locks)
                             .put(CallerTransaction.class, transaction)
                             .put(InnerCommits.class, commits));
@@ -147,14 +146,14 @@ final class ReactorCalls {
 
         private Flux<Object> work(Lease granted, OuterLeases before) {
             var removeLease = guard.pass(granted, invocation);
-            Publisher<Object> work = subscriber -> transaction.during(() -> {
+            Publisher<Object> work = next -> transaction.during(() -> {
                 var outer = CurrentLease.enter(guard, granted);
                 try {
                     scope = guard.source().isExclusive() ? CurrentLease.scope() : null;
                     inner = guard.inner(invocation);
                     LockUse.with(locks, () -> {
                         result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted))
-                                .subscribe(subscriber);
+                                .subscribe(next);
                         return locks;
                     });
                 } finally {
@@ -200,11 +199,13 @@ final class ReactorCalls {
         }
 
         /**
-         * After a value, the subscriber has what it wanted, as {@code Mono.from}. The work was broken off if there
-         * was none, or if an annotation further outside has lost its lease.
+         * A subscriber that cancels while it gets an element has what it wanted, as {@code take} or {@code Mono.from}.
+         * Any other cancellation breaks the work off, such as that of a timeout, a shutdown or a lost lease.
          */
-        Mono<Void> cancel(ContextView context) {
-            return end(hasValue && !UntilLost.hasCancelled(context) ? WorkResult.DONE : cancelled());
+        Mono<Void> cancel() {
+            var next = subscriber;
+            boolean isDone = guard.end().publisher().isMultiValue() ? next != null && next.isInOnNext() : hasValue;
+            return end(isDone ? WorkResult.DONE : cancelled());
         }
 
         private static WorkResult cancelled() {
@@ -227,35 +228,6 @@ final class ReactorCalls {
         private Mono<Void> leave(Lease granted, WorkResult result) {
             Mono<Void> left = Mono.fromRunnable(() -> guard.leave(granted, result, transaction.end()));
             return onItsThread(left, ReactorThreads.RELEASING);
-        }
-    }
-
-    /** Passes elements on without the locks of the work, which its thread has if it emits them while it subscribes. */
-    private static final class Outside extends ForwardingSubscriber {
-
-        private final Deque<LockUse> ofWork;
-        private final Deque<LockUse> ofSubscriber;
-
-        Outside(CoreSubscriber<? super Object> next, Deque<LockUse> ofWork, Deque<LockUse> ofSubscriber) {
-            super(next);
-            this.ofWork = ofWork;
-            this.ofSubscriber = ofSubscriber;
-        }
-
-        @Override
-        public void onNext(Object value) {
-            var ofThread = LockUse.ofThread();
-            LockUse.with(isOfWork(ofThread) ? ofSubscriber : ofThread, () -> {
-                super.onNext(value);
-                return value;
-            });
-        }
-
-        /** A subscription inside the work has a copy of its locks. */
-        @SuppressWarnings("ReferenceEquality")
-        private boolean isOfWork(Deque<LockUse> locks) {
-            return locks == ofWork
-                    || locks.stream().anyMatch(use -> ofWork.contains(use) && !ofSubscriber.contains(use));
         }
     }
 }

@@ -8,8 +8,6 @@ import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
-import reactor.util.context.Context;
-import reactor.util.context.ContextView;
 
 /**
  * A subscription that cancels its work when the lease is lost, and then fails. Needs Reactor.
@@ -37,20 +35,6 @@ final class UntilLost extends ForwardingSubscriber {
             Publisher<Object> watched = next -> new UntilLost(Operators.toCoreSubscriber(next), lost).run(work);
             return Flux.from(watched).doFinally(signal -> unwatch.run());
         });
-    }
-
-    /** Whether a subscription with this context is inside one that was cancelled for a loss or a hand-over. */
-    static boolean hasCancelled(ContextView context) {
-        return context.<UntilLost>getOrEmpty(UntilLost.class).filter(UntilLost::hasCancelled).isPresent();
-    }
-
-    private boolean hasCancelled() {
-        return lost.isDone() || hasCancelled(super.currentContext());
-    }
-
-    @Override
-    public Context currentContext() {
-        return super.currentContext().put(UntilLost.class, this);
     }
 
     private void run(Flux<Object> work) {
