@@ -157,7 +157,8 @@ sidecars:
   # in that namespace.
   peerSecret: synod-observer
   # Labels of the namespaces whose pods may have a sidecar; empty: all. A sidecar asks its pod for no token, so
-  # everybody who can create pods there can do everything in the cluster.
+  # everybody who can create pods there can do everything in the cluster. Only `networkPolicy.enabled` keeps out the
+  # sidecars that others add by hand.
   # @schema {"additionalProperties": {"type": "string"}}
   namespaces: {}
   # How the API server of Kubernetes calls the webhook.

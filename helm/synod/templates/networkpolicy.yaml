@@ -19,8 +19,8 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "synod.selector" (list . "voter") | nindent 14 }}
-        # Applications with an observer beside them, in any namespace.
-        - namespaceSelector: {}
+        # Applications with an observer beside them, in the namespaces that may have one.
+        - namespaceSelector: {{ with .Values.sidecars.namespaces }}{matchLabels: {{ toJson . }}}{{ else }}{}{{ end }}
           podSelector: {matchLabels: {synod.dev/inject: "true"}}
     - ports: [{port: health}]
       {{- with .Values.networkPolicy.scrapers }}

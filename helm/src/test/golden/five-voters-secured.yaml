@@ -34,7 +34,7 @@ spec:
               app.kubernetes.io/name: synod
               app.kubernetes.io/instance: synod
               app.kubernetes.io/component: voter
-        # Applications with an observer beside them, in any namespace.
+        # Applications with an observer beside them, in the namespaces that may have one.
         - namespaceSelector: {}
           podSelector: {matchLabels: {synod.dev/inject: "true"}}
     - ports: [{port: health}]

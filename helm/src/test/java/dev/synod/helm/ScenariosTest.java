@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,6 +52,19 @@ class ScenariosTest {
                 .isNotEmpty()
                 .allSatisfy(sidecar -> assertThat(sidecar)
                         .containsIgnoringWhitespaces("MaxRAMPercentage=50", "limits: memory: 512Mi"));
+    }
+
+    /** A pod of another namespace could copy the sidecar by hand, and set the label. */
+    @Test
+    void onlyTheNamespacesThatMayHaveSidecarsReachThePortOfPeers() {
+        var rendered = Chart.rendered("five-voters-secured", Map.of("sidecars.namespaces.team", "shop"));
+
+        assertThat(Manifests.read(rendered).one(NetworkPolicy.class).getSpec().getIngress())
+                .filteredOn(rule -> "peers".equals(rule.getPorts().getFirst().getPort().getStrVal()))
+                .flatExtracting(NetworkPolicyIngressRule::getFrom)
+                .filteredOn(peer -> peer.getNamespaceSelector() != null)
+                .extracting(peer -> peer.getNamespaceSelector().getMatchLabels())
+                .containsExactly(Map.of("team", "shop"));
     }
 
     /** Another renderer, where a machine has one: the chart must look the same to both. */

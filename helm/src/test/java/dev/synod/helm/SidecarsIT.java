@@ -169,6 +169,11 @@ class SidecarsIT {
             object/metadata/annotations   | {"synod.dev/cluster":"../tls"}    | [shop.orders, shop.synod]
             object/metadata/annotations   | {"synod.dev/port":"http"}         | write a port number
             object/metadata/annotations   | {"synod.dev/memory":"much"}       | write for example 256Mi
+            object/metadata/annotations   | {"synod.dev/memory":"512m"}       | write for example 256Mi
+            object/metadata/annotations   | {"synod.dev/memory":"512"}        | write for example 256Mi
+            object/metadata/annotations   | {"synod.dev/cpu":"1Gi"}           | write for example 100m
+            object/metadata/annotations   | {"synod.dev/port":"71710"}        | write a port number
+            object/metadata/annotations   | {"synod.dev/port":"7173"}         | write a port number
             operation                     | "UPDATE"                          | only a new pod
             kind                          | {"version":"v1","kind":"Service"} | only a new pod
             """)

@@ -3,10 +3,10 @@ package dev.synod.server.cli.webhook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -25,20 +25,31 @@ record SidecarTemplates(Path directory, String standard) {
 
     private static final String ANNOTATION = "synod.dev/";
     private static final String ENDING = ".yaml";
-    private static final Pattern QUANTITY = Pattern.compile("[0-9]+(\\.[0-9]+)?(m|k|M|G|Ki|Mi|Gi)?");
+
+    /** For Kubernetes, 512m is half a byte. With so little the sidecar never starts, and so neither does its pod. */
+    private static final Pattern MEMORY = Pattern.compile("[0-9]+(\\.[0-9]+)?[MG]i?|[0-9]{6,}(k|Ki)|[0-9]{9,}");
+
+    private static final Pattern CPU = Pattern.compile("[0-9]+(\\.[0-9]+)?m?");
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+    private static final int LAST_PORT = 65_535;
+    private static final int HEALTH_PORT = 7173;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** A copy of the sidecar, with the changes that the pod's annotations ask for. */
     ObjectNode with(JsonNode annotations) throws NotInjectedException {
         var sidecar = ofCluster(annotation(annotations, "cluster").orElse(standard));
-        var port = annotation(annotations, "port", PORT, "write a port number, for example 7271");
-        port.ifPresent(number -> listen(sidecar, number));
-        for (var resource : List.of("memory", "cpu")) {
-            annotation(annotations, resource, QUANTITY, "write for example 256Mi or 100m")
-                    .ifPresent(quantity -> allot(sidecar, resource, quantity));
-        }
+        annotation(annotations, "port", SidecarTemplates::isPort, "write a port number, for example 7271, but not 7173")
+                .ifPresent(number -> listen(sidecar, number));
+        annotation(annotations, "memory", MEMORY.asMatchPredicate(), "write for example 256Mi")
+                .ifPresent(quantity -> allot(sidecar, "memory", quantity));
+        annotation(annotations, "cpu", CPU.asMatchPredicate(), "write for example 100m")
+                .ifPresent(quantity -> allot(sidecar, "cpu", quantity));
         return sidecar;
+    }
+
+    private static boolean isPort(String text) {
+        int port = PORT.matcher(text).matches() ? Integer.parseInt(text) : 0;
+        return port > 0 && port <= LAST_PORT && port != HEALTH_PORT;
     }
 
     /** The files by cluster name. */
@@ -98,10 +109,10 @@ record SidecarTemplates(Path directory, String standard) {
         return annotations.path(ANNOTATION + name).asStringOpt();
     }
 
-    private static Optional<String> annotation(JsonNode annotations, String name, Pattern form, String remedy)
+    private static Optional<String> annotation(JsonNode annotations, String name, Predicate<String> form, String remedy)
             throws NotInjectedException {
         var written = annotation(annotations, name);
-        if (written.isPresent() && !form.matcher(written.get()).matches()) {
+        if (written.isPresent() && !form.test(written.get())) {
             throw new NotInjectedException(ANNOTATION + name + " is '" + written.get() + "': " + remedy);
         }
         return written;
