@@ -2,6 +2,7 @@ package dev.synod.service;
 
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemList.Item;
+import dev.synod.api.ProblemType;
 import dev.synod.node.NodeRelease;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.RequestContext.Consistency;
@@ -56,10 +57,15 @@ public final class ProblemService {
                 state -> ApplicationFacts.of(state, silent),
                 (facts, position) -> new Result.Ok<>(list(ApplicationProblems.of(facts, viewer)), position),
                 request);
-        if (listed instanceof Result.Failed<ProblemList> failed && node.status().storage().stalled()) {
-            return new Result.Ok<>(list(List.of()), failed.position().orElseThrow()); // nobody can read the state now
+        if (listed instanceof Result.Failed<ProblemList> failed && isOwnProblem(failed)) {
+            return new Result.Ok<>(list(List.of()), failed.position().orElseThrow());
         }
         return listed;
+    }
+
+    /** Whether nobody can read this node's state now, for a reason that its own problems name. */
+    private boolean isOwnProblem(Result.Failed<ProblemList> failed) {
+        return node.status().storage().stalled() || failed.problem().type().equals(ProblemType.NOT_SERVING.urn());
     }
 
     private ProblemList list(List<Item> ofApplications) {

@@ -2,6 +2,8 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.ProblemList;
+import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -13,8 +15,14 @@ import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.VoterSet;
+import dev.synod.service.NodeClient;
+import dev.synod.service.ProblemService;
+import dev.synod.service.RequestContext;
+import dev.synod.service.Result;
 import dev.synod.service.explanation.NodeProblems;
+import dev.synod.service.explanation.Viewer.ReadAccess;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -93,6 +101,7 @@ class StateDigestsTest {
                 .filteredOn(problem -> problem.code().equals("node-not-ready"))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.remedy()).contains("Solve its other problems first."));
+        assertThat(problemCodes(different)).contains("state-differs");
         assertThat(table.node(follower).status().ready()).isTrue();
 
         table.kill(table.president().status().self());
@@ -331,6 +340,14 @@ class StateDigestsTest {
         work(table.president().status().self().number());
         restart(node);
         journal.distort(UnaryOperator.identity());
+    }
+
+    private List<String> problemCodes(int node) {
+        var client = new NodeClient(table.node(node));
+        var request = new RequestContext(CausalContext.EMPTY, new TableWaiter(table, () -> {}));
+        var service = new ProblemService(client, InstantSource.system(), TreeMap::new, List.of());
+        var listed = (Result.Ok<ProblemList>) service.problems(ReadAccess.ALL, request);
+        return listed.body().problems().stream().map(ProblemList.Item::code).toList();
     }
 
     private void restart(int node) {

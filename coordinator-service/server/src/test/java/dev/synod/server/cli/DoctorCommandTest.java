@@ -2,6 +2,7 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,6 +120,30 @@ class DoctorCommandTest {
         assertThat(instance.run("doctor").said())
                 .contains("error    Node 1 hears no president.")
                 .doesNotContain("hears the president");
+    }
+
+    @Test
+    void anInstanceThatFailsDoesNotHideTheOthers() {
+        try (var busy = new FakeInstance().answers("GET /v1", "503 {\"type\":\"urn:synod:error:overloaded\"}")) {
+            var doctor = instance.run("doctor", "--url", busy.url());
+
+            assertThat(doctor.exitCode()).isOne();
+            assertThat(doctor.said()).contains(busy.url() + " answers 503 overloaded", "46.6 GB free");
+        }
+    }
+
+    @Test
+    void metricsAtAnotherPortCountOnlyIfTheyAreOfTheSameNode() {
+        try (var api = new FakeInstance()) {
+            api.answers("GET /v1/cluster", CLUSTER.formatted(1, "")).answers("GET /v1/problems", "{}");
+            var port = "--metrics-port=" + URI.create(instance.url()).getPort();
+
+            instance.answers("GET /actuator/info", "{\"synod\":{\"cluster\":\"a\",\"node\":1}}");
+            assertThat(api.run("doctor", port).said()).contains("46.6 GB free", "runs as fast");
+
+            instance.answers("GET /actuator/info", "{\"synod\":{\"cluster\":\"a\",\"node\":2}}");
+            assertThat(api.run("doctor", port).said()).contains("Not checked: disk").doesNotContain("GB free");
+        }
     }
 
     @Test

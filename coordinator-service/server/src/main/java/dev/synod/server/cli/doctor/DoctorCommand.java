@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -44,17 +45,23 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
+    @Option(
+            names = "--metrics-port",
+            paramLabel = "PORT",
+            description = "port of an instance's metrics, if they are not at the API's port (default: 7173)")
+    private int metricsPort = 7173;
+
     @Override
     public Integer call() {
         output.check();
         var instances = cluster.instances();
-        var before = instances.stream().map(Metrics::of).toList();
+        var before = instances.stream().map(instance -> Metrics.of(instance, metricsPort)).toList();
         if (before.stream().anyMatch(metrics -> metrics.isPresent())) {
             LockSupport.parkNanos(CLOCK_NANOS);
         }
         var findings = new ArrayList<Finding>();
         for (int i = 0; i < instances.size(); i++) {
-            for (var finding : new InstanceCheck(instances.get(i), before.get(i)).run()) {
+            for (var finding : new InstanceCheck(instances.get(i), metricsPort, before.get(i)).run()) {
                 if (!findings.contains(finding)) { // several instances may report the same lock
                     findings.add(finding);
                 }

@@ -1,8 +1,10 @@
 package dev.synod.server.cli.doctor;
 
 import dev.synod.server.cli.command.StatusCommand;
+import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +27,14 @@ final class InstanceCheck {
     private static final double LITTLE_SPACE = GIBI;
 
     private final InstanceClient instance;
+    private final int metricsPort;
     private final Optional<Metrics> before;
     private final List<Finding> findings = new ArrayList<>();
 
     /** @param before metrics from at least a second ago, to measure the clock's rate */
-    InstanceCheck(InstanceClient instance, Optional<Metrics> before) {
+    InstanceCheck(InstanceClient instance, int metricsPort, Optional<Metrics> before) {
         this.instance = instance;
+        this.metricsPort = metricsPort;
         this.before = before;
     }
 
@@ -39,7 +43,7 @@ final class InstanceCheck {
             var cluster = instance.get("/v1/cluster", WITHIN).orRefuse().json();
             checkQuorum(cluster);
             checkReleases(cluster);
-            checkMachine("node " + cluster.path("self").asString());
+            checkMachine(cluster);
             var problems = instance.get("/v1/problems", WITHIN).orRefuse().json();
             problems.path("problems").forEach(problem -> findings.add(Finding.of(problem)));
         } catch (IOException unanswered) {
@@ -47,6 +51,14 @@ final class InstanceCheck {
                     "unreachable",
                     String.valueOf(unanswered.getMessage()),
                     "Read why in the last lines of its log, and start it. Or name another instance with --url."));
+        } catch (HttpReply.RefusedException refused) {
+            if (refused.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                throw refused; // the caller's mistake, such as a wrong token
+            }
+            findings.add(Finding.error(
+                    "not-checked",
+                    instance.url() + " answers " + refused.getMessage(),
+                    "Try again in a moment. If it goes on, read why in the last lines of its log."));
         }
         return findings;
     }
@@ -88,16 +100,18 @@ final class InstanceCheck {
                         + cluster.path("level").asString() + "."));
     }
 
-    private void checkMachine(String node) {
-        var now = Metrics.of(instance);
+    private void checkMachine(JsonNode cluster) {
+        var node = "node " + cluster.path("self").asString();
+        var now = Metrics.of(instance, metricsPort).filter(metrics -> metrics.areOf(cluster));
         if (now.isEmpty()) {
             findings.add(Finding.ok(
                     "metrics",
-                    "Not checked: disk and clock of " + node + ", because this machine cannot reach its metrics."));
+                    "Not checked: disk and clock of " + node + ", because this machine cannot reach its metrics at"
+                            + " port " + metricsPort + ". Name their port with --metrics-port."));
             return;
         }
         checkDisk(node, now.get());
-        before.ifPresent(earlier -> checkClock(node, earlier, now.get()));
+        before.filter(earlier -> earlier.areOf(cluster)).ifPresent(earlier -> checkClock(node, earlier, now.get()));
     }
 
     private void checkDisk(String node, Metrics now) {
