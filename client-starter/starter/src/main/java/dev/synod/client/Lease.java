@@ -19,7 +19,7 @@ public interface Lease {
      */
     default SortedMap<String, Long> fencingTokens() {
         var tokens = new TreeMap<String, Long>();
-        for (var name : name().split(",", -1)) {
+        for (var name : name().split(",", -1)) { // no name has a comma, and a wrapper need only pass on the name
             tokens.put(name, fencingToken());
         }
         return tokens;

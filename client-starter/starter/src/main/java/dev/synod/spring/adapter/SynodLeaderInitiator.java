@@ -57,7 +57,9 @@ public final class SynodLeaderInitiator
     private volatile boolean mustLeave;
 
     private boolean isPublishing;
-    private Optional<Leadership> told = Optional.empty();
+
+    /** The lead of the last granted event, until it is revoked. */
+    private volatile Optional<Leadership> told = Optional.empty();
 
     /** A lead that was granted while this bean was not running. */
     private Optional<Leadership> missed = Optional.empty();
@@ -76,10 +78,13 @@ public final class SynodLeaderInitiator
 
     private final class Standing implements Context {
 
-        /** False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. */
+        /**
+         * False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. So does
+         * the event of the next lead.
+         */
         @Override
         public boolean isLeader() {
-            return running.get() && leaving.get() == 0 && !mustLeave && leadership().isPresent();
+            return running.get() && leaving.get() == 0 && !mustLeave && told.filter(Leadership::isValid).isPresent();
         }
 
         /** Hands the lead to another candidate, if there is one. This process goes to the end of the queue. */
@@ -153,6 +158,7 @@ public final class SynodLeaderInitiator
     }
 
     private void granted(Leadership lead) {
+        leaderOnlyMethods().forEach(methods -> methods.watch(lead)); // endpoints that stop may wait for their calls
         try {
             tellGranted(lead);
         } finally {

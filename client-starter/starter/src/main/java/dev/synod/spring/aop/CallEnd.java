@@ -53,6 +53,11 @@ public final class CallEnd {
             "io.reactivex.rxjava3.core.Maybe",
             "io.reactivex.rxjava3.core.Observable",
             "io.reactivex.rxjava3.core.Completable",
+            "io.reactivex.rxjava3.parallel.ParallelFlowable",
+            "io.reactivex.Single", // Spring has no adapters for RxJava 2, so they are refused
+            "io.reactivex.Maybe",
+            "io.reactivex.Observable",
+            "io.reactivex.Completable",
             "io.smallrye.mutiny.Uni",
             "io.smallrye.mutiny.Multi",
             "kotlinx.coroutines.Deferred",

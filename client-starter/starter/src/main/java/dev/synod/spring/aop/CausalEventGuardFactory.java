@@ -72,7 +72,8 @@ final class CausalEventGuardFactory implements MethodGuardFactory {
         var parts = ResolvableType.forMethodParameter(returned).resolveGenerics(Object.class);
         boolean endsEmpty = !end.isOnReturn() && !KotlinDetector.isSuspendingFunction(method)
                 && List.of(parts).equals(List.of(Void.class));
-        if (returned.getParameterType() == void.class || endsEmpty) {
+        boolean hasNoValue = end.returned() == ReturnKind.PUBLISHER && end.publisher().isNoValue();
+        if (returned.getParameterType() == void.class || endsEmpty || hasNoValue) {
             throw new MisusedAnnotationException(
                     method,
                     "is @CausalEvent but returns nothing, so there is nothing to publish",

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     /** The lead of the last withdrawal. It is valid a little longer. */
     private volatile @Nullable Lease givenUp;
+
+    /** The last lead whose loss will reach {@link #watches}. */
+    private final AtomicReference<@Nullable Lease> watched = new AtomicReference<>();
 
     private volatile boolean wasStarted;
     private final AtomicBoolean isTooEarly = new AtomicBoolean();
@@ -107,7 +111,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         var before = open;
         if (candidacy == null) {
             var entered = elections.get().stand(election);
-            entered.onGranted(lead -> lead.onLost(() -> lost(lead)));
+            entered.onGranted(this::watch);
             candidacy = entered;
         } else if (before == null) {
             candidacy.standAgain();
@@ -226,6 +230,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public Runnable onLost(Lease lease, Runnable action) {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
+        watch(lease); // the call may come from an earlier listener of the grant
         if (lease.equals(givenUp) || !lease.isValid()) {
             watch.ring();
         }
@@ -235,8 +240,14 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         };
     }
 
-    private void lost(Lease lease) {
-        ring(watch -> watch.lease().fencingToken() == lease.fencingToken());
+    /**
+     * Tells the running calls when this lead is lost. The actions of a loss run one after the other, so call it before
+     * you add one that may wait for these calls.
+     */
+    public void watch(Lease lead) {
+        if (!lead.equals(watched.getAndSet(lead))) {
+            lead.onLost(() -> ring(watch -> watch.lease().fencingToken() == lead.fencingToken()));
+        }
     }
 
     /** True until the first answer after a start. */

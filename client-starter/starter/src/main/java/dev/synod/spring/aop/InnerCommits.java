@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -14,12 +15,31 @@ import reactor.util.context.ContextView;
  */
 final class InnerCommits {
 
+    /** Those of the subscription that begins in the current thread. RxJava's types pass no context on. */
+    private static final ThreadLocal<@Nullable InnerCommits> SUBSCRIBING = new ThreadLocal<>();
+
     private final Optional<InnerCommits> outer;
     private final Queue<CompletableFuture<?>> pending = new ConcurrentLinkedQueue<>();
 
     /** @param context the subscriber's, which may belong to another subscription with a lease or a transaction */
     InnerCommits(ContextView context) {
-        outer = context.getOrEmpty(InnerCommits.class);
+        outer = around(context);
+    }
+
+    /** Those of the subscription around the one that begins now. */
+    static Optional<InnerCommits> around(ContextView context) {
+        return Optional.ofNullable(context.getOrDefault(InnerCommits.class, SUBSCRIBING.get()));
+    }
+
+    /** Runs the code that subscribes to the work. */
+    void during(Runnable subscribing) {
+        var before = SUBSCRIBING.get();
+        SUBSCRIBING.set(this);
+        try {
+            subscribing.run();
+        } finally {
+            SUBSCRIBING.set(before);
+        }
     }
 
     /** Completes when the transactions that are about to commit now have ended. */

@@ -15,8 +15,8 @@ import reactor.core.CoreSubscriber;
  */
 final class OutsideLease extends ForwardingSubscriber {
 
-    /** A call of {@link #onNext} in progress, with the leases that its thread had before. */
-    private record Emission(Thread thread, @Nullable Scope scope) {}
+    /** A call of {@link #onNext} in progress, with the leases and locks that its thread had before. */
+    private record Emission(Thread thread, @Nullable Scope scope, Deque<LockUse> locks) {}
 
     private final Supplier<@Nullable Scope> ofPublisher;
     private final Deque<LockUse> publisherLocks;
@@ -57,12 +57,9 @@ final class OutsideLease extends ForwardingSubscriber {
     @Override
     public void onNext(Object value) {
         var before = emission;
-        emission = new Emission(Thread.currentThread(), CurrentLease.scope());
+        emission = new Emission(Thread.currentThread(), CurrentLease.scope(), LockUse.ofThread());
         try {
-            LockUse.with(locksOutside(), () -> {
-                outside(() -> super.onNext(value));
-                return value;
-            });
+            LockUse.runWith(locksOutside(), () -> outside(() -> super.onNext(value)));
         } finally {
             emission = before;
         }
@@ -84,7 +81,8 @@ final class OutsideLease extends ForwardingSubscriber {
 
     /** A subscriber that requests or cancels in {@code onNext} runs the publisher's code again. */
     private void inside(Runnable step) {
-        emissionOfThread().ifPresentOrElse(now -> CurrentLease.runIn(now.scope(), step), step);
+        emissionOfThread().ifPresentOrElse(
+                now -> LockUse.runWith(now.locks(), () -> CurrentLease.runIn(now.scope(), step)), step);
     }
 
     private Optional<Emission> emissionOfThread() {

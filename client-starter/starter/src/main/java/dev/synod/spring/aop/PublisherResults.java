@@ -73,6 +73,10 @@ final class PublisherResults {
         return adapter.isMultiValue();
     }
 
+    boolean isNoValue() {
+        return adapter.isNoValue();
+    }
+
     boolean canBeEmpty() {
         return adapter.isMultiValue() || adapter.supportsEmpty();
     }

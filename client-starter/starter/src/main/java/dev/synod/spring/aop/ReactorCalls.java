@@ -151,10 +151,9 @@ final class ReactorCalls {
                 try {
                     scope = guard.source().isExclusive() ? CurrentLease.scope() : null;
                     inner = guard.inner(invocation);
-                    LockUse.with(locks, () -> {
-                        result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted))
-                                .subscribe(next);
-                        return locks;
+                    LockUse.runWith(locks, () -> {
+                        var begun = result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted));
+                        commits.during(() -> begun.subscribe(next));
                     });
                 } finally {
                     CurrentLease.leave(outer);

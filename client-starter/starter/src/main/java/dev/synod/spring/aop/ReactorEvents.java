@@ -3,10 +3,10 @@ package dev.synod.spring.aop;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.spring.transaction.CallerTransaction;
 import dev.synod.spring.transaction.ReactiveTransactionEnd;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.util.context.ContextView;
 
 /**
  * Publishes each element before the subscriber gets it, or after the commit if the subscription is part of a
@@ -21,9 +21,10 @@ final class ReactorEvents {
         var known = CausalContextHolder.current();
         return results.of(Flux.deferContextual(context -> {
             var transaction = CallerTransaction.of(context);
+            var commits = InnerCommits.around(context);
             return results.flux(publisher).concatMap(value -> {
                 var publish = call.prepare(known, value);
-                var now = uncancellable(publish, context);
+                var now = uncancellable(publish, commits);
                 var otherwise = transaction.isPending()
                         ? Mono.<Void>fromRunnable(() -> transaction.commit().add(publish))
                         : now;
@@ -33,18 +34,17 @@ final class ReactorEvents {
     }
 
     /** Begins the task when it is requested. The work is done by then, so a later cancellation must not stop it. */
-    private static Mono<Void> uncancellable(Runnable publish, ContextView context) {
+    private static Mono<Void> uncancellable(Runnable publish, Optional<InnerCommits> commits) {
         return Mono.just(publish)
                 .hide() // else a subscription that is cancelled already would begin it too
-                .map(task -> begin(task, context))
+                .map(task -> begin(task, commits))
                 .flatMap(running -> Mono.fromFuture(running, /* suppressCancel= */ true));
     }
 
-    private static CompletableFuture<Void> begin(Runnable publish, ContextView context) {
+    private static CompletableFuture<Void> begin(Runnable publish, Optional<InnerCommits> commits) {
         var registered = new CompletableFuture<Void>();
         var running = registered.thenRunAsync(publish, ReactorThreads.PUBLISHING::schedule);
-        context.<InnerCommits>getOrEmpty(InnerCommits.class)
-                .ifPresent(commits -> commits.add(running.exceptionally(failure -> null)));
+        commits.ifPresent(around -> around.add(running.exceptionally(failure -> null)));
         registered.complete(null); // from now on, the leases around it wait for the event
         return running;
     }

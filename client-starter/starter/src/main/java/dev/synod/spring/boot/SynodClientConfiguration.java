@@ -102,6 +102,7 @@ class SynodClientConfiguration {
             ConfigurableApplicationContext context) {
         Supplier<List<URI>> endpoints = () -> context.getBean(SynodConnectionDetails.class).endpoints();
         var absence = new MissingSessionLogger(keeper, context.getBean(Timers.class), endpoints);
+        boolean isOfParent = !context.getBeansOfType(SessionKeeper.class, false, false).containsValue(keeper);
         return new SessionLifecycle(advice, settings.drainTimeout(), context, new SessionLifecycle.Opening() {
             @Override
             public void open() {
@@ -116,7 +117,9 @@ class SynodClientConfiguration {
 
             @Override
             public void close() {
-                keeper.close();
+                if (!isOfParent) {
+                    keeper.close();
+                }
             }
         });
     }

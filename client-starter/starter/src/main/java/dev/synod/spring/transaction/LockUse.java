@@ -68,6 +68,14 @@ public final class LockUse implements HeldLock {
         }
     }
 
+    /** As {@link #with}, for work without a result. */
+    public static void runWith(Deque<LockUse> uses, Runnable work) {
+        with(uses, () -> {
+            work.run();
+            return uses;
+        });
+    }
+
     SharedHold hold() {
         return hold;
     }

@@ -26,7 +26,7 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
 class SynodLeaderInitiatorTest {
 
     private final List<String> heard = new ArrayList<>();
-    private final Lead lead = new Lead();
+    private Lead lead = new Lead();
     private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(Stood::new, "reports", this::hear);
     private Runnable whileGranted = () -> {};
     private Runnable whileRevoked = () -> {};
@@ -119,6 +119,21 @@ class SynodLeaderInitiatorTest {
         workWhileItLeads();
 
         context.yield();
+
+        assertThat(heard).containsExactly("granted", "revoked");
+    }
+
+    /** It would go on with the token of the first lead, and never hear of the second. */
+    @Test
+    void aListenerThatWorksWhileItLeadsNoticesThatItWasElectedAgain() {
+        whileGranted = () -> {
+            lead.lose();
+            lead = new Lead();
+            assertThat(context.isLeader()).isFalse();
+        };
+
+        initiator.start();
+        initiator.stand();
 
         assertThat(heard).containsExactly("granted", "revoked");
     }

@@ -12,6 +12,9 @@ import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import io.reactivex.rxjava3.core.Completable;
+import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.parallel.ParallelFlowable;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.util.List;
@@ -86,6 +89,8 @@ class MisuseTest {
                 of(Tireless.class, Tireless::new, "has maxAttempts = 2147483647"),
                 of(FencedByNothing.class, FencedByNothing::new, "is @Fenced, but nothing checks its token"),
                 of(TellsNothingLater.class, TellsNothingLater::new, "returns nothing, so there is nothing to publish"),
+                of(Completes.class, Completes::new, "returns nothing, so there is nothing to publish"),
+                of(WorksInRails.class, WorksInRails::new, "returns ParallelFlowable, whose end cannot be observed"),
                 of(TellsNothing.class, TellsNothing::new, "returns nothing, so there is nothing to publish"),
                 of(TellsNobodyWhen.class, TellsNobodyWhen::new, "returns Stream, and nobody can tell when"),
                 of(BeginsSeveral.class, BeginsSeveral::new, "returns List<CompletableFuture<Long>>, and"),
@@ -339,6 +344,22 @@ class MisuseTest {
     static class FencedByNothing {
         @Fenced
         public void run() {}
+    }
+
+    static class Completes {
+
+        @CausalEvent(topic = "orders")
+        public Completable work() {
+            return Completable.complete();
+        }
+    }
+
+    static class WorksInRails {
+
+        @DistributedLock("ledger")
+        public ParallelFlowable<Long> work() {
+            return Flowable.just(1L).parallel();
+        }
     }
 
     static class TellsNothingLater {

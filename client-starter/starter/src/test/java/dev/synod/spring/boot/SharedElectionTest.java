@@ -9,6 +9,7 @@ import dev.synod.spring.adapter.SynodLeaderInitiator;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -24,10 +25,12 @@ class SharedElectionTest {
 
     private final FakeCluster cluster = new FakeCluster();
 
+    private Consumer<Object> listener = event -> {};
     private final CompletableFuture<Context> role = new CompletableFuture<>();
     private final SynodLeaderInitiator initiator = new SynodLeaderInitiator(cluster, "reports", event -> {
         role.complete(((AbstractLeaderEvent) event).getContext());
         cluster.story.add(event instanceof OnGrantedEvent ? "granted" : "revoked");
+        listener.accept(event);
     });
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -99,6 +102,51 @@ class SharedElectionTest {
             initiator.stop();
 
             assertThat(work).isCompletedWithValue("report");
+        });
+    }
+
+    @Test
+    void aCallInAListenerOfTheGrantHearsOfTheLoss() {
+        withRoleFirst(sender -> {
+            var work = new CompletableFuture<String>();
+            listener = event -> {
+                if (event instanceof OnGrantedEvent) {
+                    assertThat(sender.send(work)).isNotDone();
+                    cluster.candidacyIn("reports").lose();
+                    assertLost(work);
+                }
+            };
+
+            cluster.candidacyIn("reports").grant();
+        });
+    }
+
+    /** The endpoints that are stopped may wait for that call. */
+    @Test
+    void aCallHearsOfTheLossAlthoughAListenerWaitsForIt() {
+        withRoleFirst(sender -> {
+            cluster.candidacyIn("reports").grant();
+            var work = new CompletableFuture<String>();
+            assertThat(sender.send(work)).isNotDone();
+            listener = event -> assertLost(work);
+
+            cluster.candidacyIn("reports").lose();
+
+            assertThat(cluster.story).endsWith("revoked");
+        });
+    }
+
+    private static void assertLost(CompletableFuture<String> work) {
+        assertThat(work.handle((result, failure) -> failure))
+                .succeedsWithin(Duration.ofSeconds(5))
+                .isInstanceOf(LeaseLostException.class);
+    }
+
+    private void withRoleFirst(Consumer<Sender> test) {
+        application.withBean(Sender.class).run(context -> {
+            initiator.stand();
+            context.getBean(SynodAdvisors.class).elections().begin();
+            test.accept(context.getBean(Sender.class));
         });
     }
 

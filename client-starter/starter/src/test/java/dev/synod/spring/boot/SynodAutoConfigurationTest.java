@@ -73,6 +73,17 @@ class SynodAutoConfigurationTest {
     }
 
     @Test
+    void aChildContextLeavesItsParentsSessionOpen() {
+        runner.run(parent -> {
+            var session = parent.getBean(SynodSession.class);
+
+            runner.withParent(parent).run(child -> assertThat(child.getBean(SynodSession.class)).isSameAs(session));
+
+            assertThat(session.state()).isNotEqualTo(SynodSession.State.CLOSED);
+        });
+    }
+
+    @Test
     void aStartThatRequiresASessionFailsWithoutACoordinator() {
         runner.withPropertyValues("synod.client.start=required", "synod.client.start-timeout=200ms")
                 .run(context -> assertThat(context)

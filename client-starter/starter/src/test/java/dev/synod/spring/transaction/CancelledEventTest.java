@@ -8,6 +8,7 @@ import dev.synod.client.Locks;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import io.reactivex.rxjava3.core.Single;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -30,10 +33,12 @@ class CancelledEventTest {
     private final Semaphore sent = new Semaphore(0);
     private final Semaphore answered = new Semaphore(0);
 
-    @Test
-    void theLockIsHeldUntilTheEventIsPublished() {
+    /** RxJava's types pass no context from the lock to the event. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLockIsHeldUntilTheEventIsPublished(boolean withRxJava) {
         withTill(till -> {
-            var subscription = till.sell().subscribe();
+            var subscription = (withRxJava ? Mono.from(till.sellOne().toFlowable()) : till.sell()).subscribe();
             sent.acquire();
 
             subscription.dispose();
@@ -97,6 +102,12 @@ class CancelledEventTest {
         @CausalEvent(topic = "sales")
         public Mono<String> sell() {
             return Mono.just("sold");
+        }
+
+        @DistributedLock("till")
+        @CausalEvent(topic = "sales")
+        public Single<String> sellOne() {
+            return Single.just("sold");
         }
     }
 }

@@ -44,6 +44,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.SimpleTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.function.ThrowingSupplier;
 import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -323,6 +324,18 @@ class ReactiveTransactionTest {
     }
 
     /** If they shared it, calls that exclude each other would run side by side. */
+    @Test
+    void aFluxKeepsItsLockForARequestThatItsSubscriberMakesInOnNext() {
+        with((shop, transaction) -> {
+            var pages = Flux.just("one", "two").hide().doOnRequest(count -> story.add(
+                    ThrowingSupplier.of(() -> shop.lockedInItsThread(() -> "page")).get()));
+
+            shop.lockedFlux(pages).concatMap(Mono::just).blockLast();
+
+            assertThat(story).hasSizeGreaterThan(1).containsOnly("page");
+        });
+    }
+
     @Test
     void callsOfTheSubscriberDoNotShareTheLockOfAFlux() {
         with((shop, transaction) -> {
