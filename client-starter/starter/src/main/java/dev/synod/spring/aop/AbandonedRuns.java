@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes over runs that other processes of the application have abandoned. The cluster reports each on the topic
  * {@code synod.runs}. One thread reads the topic; all processes try to claim the run, and one gets it. Runs that were
- * due more than an hour ago are ignored if two later firings have been due since.
+ * due more than an hour ago are ignored if two later firings have been due since. A run of the last day may just have
+ * been long, so for it this time counts from its abandonment.
  *
  * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
  * tried again whenever a run of its job ends, or the job is resumed. It is also tried after a second, and then less and
@@ -49,6 +50,9 @@ public final class AbandonedRuns {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+
+    /** An older run that is abandoned now probably comes from a restored backup, and was finished long ago. */
+    private static final Duration LONGEST_RUN = Duration.ofDays(1);
 
     /** Each run keeps its thread until it ends, and further runs wait for one. */
     private static final int AT_ONCE = 100;
@@ -129,7 +133,9 @@ public final class AbandonedRuns {
     /** Reads the topic from one start to the next stop. */
     private final class Reading implements Runnable {
 
-        private final Set<Unclaimed> unclaimed = new LinkedHashSet<>();
+        /** With the time from which the age of each counts. */
+        private final Map<Unclaimed, Instant> unclaimed = new LinkedHashMap<>();
+
         private final Backoff backoff = new Backoff();
         private @Nullable Thread thread;
         private long sequence;
@@ -215,7 +221,7 @@ public final class AbandonedRuns {
                 .anyMatch(job -> isRecent(job, time));
     }
 
-    private long readAfter(long sequence, Set<Unclaimed> unclaimed, Backoff backoff) {
+    private long readAfter(long sequence, Map<Unclaimed, Instant> unclaimed, Backoff backoff) {
         var read = sequence;
         var freed = new HashSet<String>();
         try {
@@ -231,9 +237,9 @@ public final class AbandonedRuns {
         } catch (SynodException.Refused refused) {
             return Math.max(sequence, TopicBounds.firstKept(refused) - 1);
         }
-        unclaimed.removeIf(run -> !isRecent(run.guard(), run.firing()));
+        unclaimed.entrySet().removeIf(run -> !isRecent(run.getKey().guard(), run.getValue()));
         boolean isDue = backoff.isDue();
-        for (var run : unclaimed) {
+        for (var run : unclaimed.keySet()) {
             if (isDue || freed.contains(run.guard().job().name())) {
                 free.acquireUninterruptibly();
                 rhythm.executor().execute(() -> takeOver(run.guard(), run.firing()));
@@ -242,7 +248,7 @@ public final class AbandonedRuns {
         return read;
     }
 
-    private void note(Event event, Set<Unclaimed> unclaimed) {
+    private void note(Event event, Map<Unclaimed, Instant> unclaimed) {
         var guard = event.key().flatMap(advice.jobs()::job);
         var attempt = Attempt.of(event.data());
         if (guard.isEmpty() || attempt.isEmpty()) {
@@ -252,7 +258,9 @@ public final class AbandonedRuns {
         if (event.type().equals(CLAIMED)) {
             unclaimed.remove(run);
         } else if (event.type().equals(ABANDONED) && attempt.get().left() > 0) {
-            unclaimed.add(run);
+            var worked = Duration.between(run.firing(), event.publishedAt());
+            boolean mayBeLong = !worked.isNegative() && worked.compareTo(LONGEST_RUN) <= 0;
+            unclaimed.put(run, mayBeLong ? event.publishedAt() : run.firing());
         }
     }
 
@@ -266,8 +274,8 @@ public final class AbandonedRuns {
         }
     }
 
-    private boolean isRecent(ScheduledRunGuard guard, Instant firing) {
-        return guard.job().firings().isRecent(firing, rhythm.clock().instant());
+    private boolean isRecent(ScheduledRunGuard guard, Instant time) {
+        return guard.job().firings().isRecent(time, rhythm.clock().instant());
     }
 
     /**

@@ -151,6 +151,7 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
     private static BeanJob sameBean(BeanJob first, BeanJob second) {
         var method = second.run().method();
         if (first.bean().equals(second.bean()) && first.run().method().equals(method)) {
+            first.run().reschedule(second.run().job());
             return first;
         }
         throw new MisusedAnnotationException(

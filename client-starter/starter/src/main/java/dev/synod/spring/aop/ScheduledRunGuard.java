@@ -31,7 +31,7 @@ final class ScheduledRunGuard implements LeaseSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledRunGuard.class);
 
-    private final Job job;
+    private volatile Job job;
     private final Method method;
     private final Context context;
 
@@ -77,6 +77,11 @@ final class ScheduledRunGuard implements LeaseSource {
 
     Job job() {
         return job;
+    }
+
+    /** Follows the schedule of a new instance of the bean, whose placeholders may have new values. */
+    void reschedule(Job newer) {
+        job = newer;
     }
 
     Method method() {

@@ -10,6 +10,8 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Has each of several beans with the same scheduled method its own job, or is the application refused? */
@@ -102,6 +104,30 @@ class SeveralBeansTest {
                         definition -> definition.setScope(BeanDefinition.SCOPE_PROTOTYPE))
                 .run(context -> assertThat(requireNonNull(context.getStartupFailure()))
                         .hasMessageContaining("is a prototype"));
+    }
+
+    /** As in Spring Cloud's refresh scope. Calls of the new schedule would belong to a firing that is over. */
+    @Test
+    void aNewInstanceOfAScopedBeanBringsItsSchedule() {
+        var scope = new SimpleThreadScope();
+        runner.withInitializer(context -> context.getBeanFactory().registerScope("refresh", scope))
+                .withPropertyValues("import.cron=0 0 0 1 1 *")
+                .withBean("importer", Refreshed.class, Refreshed::new, definition -> definition.setScope("refresh"))
+                .run(context -> {
+                    context.getBean(Refreshed.class).load();
+                    TestPropertyValues.of("import.cron=-").applyTo(context);
+                    scope.remove("importer");
+
+                    context.getBean(Refreshed.class).load();
+
+                    assertThat(cluster.runs).hasSize(2);
+                });
+    }
+
+    static class Refreshed {
+        @OncePerCluster
+        @Scheduled(cron = "${import.cron}")
+        public void load() {}
     }
 
     static class Importer {

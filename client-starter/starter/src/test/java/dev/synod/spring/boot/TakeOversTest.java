@@ -64,6 +64,18 @@ class TakeOversTest {
         });
     }
 
+    /** No later firing would do its work. */
+    @Test
+    void aRunByHandThatHasWorkedForHoursIsRepeated() {
+        with(() -> {
+            told.abandoned("migration", now.minus(Duration.ofDays(2))); // as after the restore of an old backup
+            told.abandoned("migration", now.minus(Duration.ofHours(3)));
+
+            AnnotationsTest.await(() -> cluster.story.contains("succeeded migration"));
+            assertThat(cluster.runs).containsOnlyKeys(now.minus(Duration.ofHours(3)));
+        });
+    }
+
     @Test
     void longRunsDoNotHoldUpTheOthers() {
         workEnds = new CompletableFuture<>();
@@ -254,6 +266,10 @@ class TakeOversTest {
             calls.add(CurrentLease.current().orElseThrow().name());
             workEnds.join();
         }
+
+        @OncePerCluster("migration")
+        @Scheduled(cron = "-")
+        public void migrate() {}
     }
 
     /** What the cluster tells, as JSON gives it. */
