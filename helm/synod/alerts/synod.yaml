@@ -75,7 +75,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has another state than the other voters."
           description: >-
-            If its log says so, it neither presides nor answers: replace its data, so that it gets the right state. If
+            If its log says so, it neither presides nor answers until the president has sent it the right state. If
             a president says that its voters differ and no majority agrees, keep a snapshot of each, and report it.
       - alert: SynodStateNearlyFull
         expr: max by (namespace, job) (synod_state_bytes / synod_state_limit_bytes) > 0.7

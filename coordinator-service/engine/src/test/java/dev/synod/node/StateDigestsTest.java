@@ -101,7 +101,7 @@ class StateDigestsTest {
                 .filteredOn(problem -> problem.code().equals("node-not-ready"))
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.remedy()).contains("Solve its other problems first."));
-        assertThat(problemCodes(different)).contains("state-differs");
+        assertThat(problemCodes(different)).contains("state-differs").doesNotContain("node-does-not-vote");
         assertThat(table.node(follower).status().ready()).isTrue();
 
         table.kill(table.president().status().self());

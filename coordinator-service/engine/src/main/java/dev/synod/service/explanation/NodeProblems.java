@@ -121,7 +121,8 @@ public final class NodeProblems {
                     "is not ready: it has applied slot " + node.appliedThrough() + " of " + node.announced() + ".",
                     needsHelp ? "Solve its other problems first." : CATCH_UP);
         }
-        node.membership().obstacle().ifPresent(why -> found.add(new Item(
+        boolean onlyDiffers = node.storage().stateDiffers() && node.membership().voting();
+        node.membership().obstacle().filter(why -> !onlyDiffers).ifPresent(why -> found.add(new Item(
                 "node-does-not-vote",
                 Severity.warning,
                 "Node " + node.self() + " does not vote: " + why + ".",
@@ -157,13 +158,19 @@ public final class NodeProblems {
                     "has a disk that is too slow for a president.",
                     "Check what else writes to the volume. Give the node a volume of its own, on an SSD.");
         }
-        if (storage.stateDiffers()) {
+        if (storage.stateDiffers() && node.membership().obstacle().isPresent()) {
             add(
                     "state-differs",
                     Severity.error,
-                    "has another state than most voters, so it neither presides nor answers.",
-                    "Start it with an empty data directory and synod.node.on-damage=replace. An observer needs only a"
-                            + " restart.");
+                    "has another state than most voters, so it neither presides nor answers. A voter still votes.",
+                    "Wait until the president has sent it the right state. If this happens again, replace a voter,"
+                            + " but only while all other voters vote. An observer needs only a restart.");
+        } else if (storage.stateDiffers()) {
+            add(
+                    "state-differs",
+                    Severity.error,
+                    "has found that the voters have different states, and that no majority agrees.",
+                    "Keep a snapshot of each voter, delete no data, and report it.");
         }
         long age = node.appliedThrough().number() - storage.lastSnapshot().number();
         if (age > OLD_SNAPSHOT) {

@@ -28,6 +28,17 @@ class HealthCommandTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"SERVER_ADDRESS, 0.0.0.0, 0", "SERVER_ADDRESS, ::, 0", "SERVER_ADDRESS, 127.0.0.2, 69",
+        "MANAGEMENT_SERVER_ADDRESS, 127.0.0.2, 69"})
+    void itAsksAtTheAddressOfTheInstance(String variable, String address, int exitCode) throws IOException {
+        try (var instance = new Instance(200)) {
+            var variables = Map.of("MANAGEMENT_SERVER_PORT", instance.port(), "SERVER_PORT", free(), variable, address);
+
+            assertThat(new HealthCommand(variables).call()).isEqualTo(exitCode);
+        }
+    }
+
     @Test
     void whoDoesNotAnswerIsNotReady() throws IOException {
         var nobody = Map.of("MANAGEMENT_SERVER_PORT", free(), "SERVER_PORT", free());

@@ -2,17 +2,22 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The id of a removed member cannot be used again. So a wrong address must not cost a member. */
 class SettleCommandTest {
 
-    private final FakeInstance instance = new FakeInstance()
-            .answers("DELETE /v1/cluster/members/", "{}")
-            .answers("GET /v1/cluster/members", """
-                    {"members":[{"id":1,"address":"a:7172"},{"id":2,"address":"b:7172"},{"id":3,"address":"c:7172"}]}
-                    """);
+    private final FakeInstance instance = new FakeInstance().answers("DELETE /v1/cluster/members/", "{}");
+
+    @BeforeEach
+    void hasThreeVoters() {
+        hasMembers("following", "following");
+    }
 
     @AfterEach
     void end() {
@@ -56,9 +61,39 @@ class SettleCommandTest {
         assertThat(instance.requests()).isEmpty();
     }
 
+    /** Otherwise a move to three new machines would end with one old voter, which cannot be removed. */
     @Test
-    void aMemberIsRemovedForANewNodeThatAnswers() {
+    void aMemberThatWorksStaysUntilTheNewNodesVote() {
+        instance.answers("GET /v1/cluster", "{\"self\":4}").answers("POST /v1/cluster/members", "{}");
+
+        assertThat(settle("127.0.0.1:7172").said()).contains("adding node 4 at 127.0.0.1:7172");
+        assertThat(instance.requests()).noneMatch(request -> request.startsWith("DELETE"));
+    }
+
+    /** The cluster refuses to remove another one first. */
+    @ParameterizedTest
+    @CsvSource({"catching-up, unreachable, 2", "unreachable, catching-up, 3", "following, unreachable, 3"})
+    void aNodeThatDoesNotVoteIsRemovedFirst(String second, String third, int removed) {
+        hasMembers(second, third);
+
+        instance.run("members", "settle", "--within=0s", "a:7172");
+
+        assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/" + removed);
+    }
+
+    private void hasMembers(String second, String third) {
+        UnaryOperator<String> role = state -> state.equals("catching-up") ? "observer" : "voter";
+        instance.answers("GET /v1/cluster/members", """
+                {"members":[{"id":1,"address":"a:7172","role":"voter","state":"presiding"},
+                {"id":2,"address":"b:7172","role":"%s","state":"%s"},
+                {"id":3,"address":"c:7172","role":"%s","state":"%s"}]}"""
+                .formatted(role.apply(second), second, role.apply(third), third));
+    }
+
+    @Test
+    void aMemberThatIsDownIsRemovedForANewNodeThatAnswers() {
         instance.answers("GET /v1/cluster", "{\"self\":4}");
+        hasMembers("following", "unreachable");
 
         assertThat(settle("127.0.0.1:7172").said()).contains("removing node 3 at c:7172");
         assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");

@@ -39,7 +39,8 @@ class LauncherTest {
 
     @BeforeEach
     void copyTheLauncher() throws IOException {
-        checkout = checkout.toRealPath(); // as the launcher names it
+        // As the launcher names it. The launcher must not mistake the jars below this folder for jars of sources.
+        checkout = Files.createDirectory(checkout.resolve("sources")).toRealPath();
         var root = Repository.here().root();
         Files.copy(root.resolve("synod"), checkout.resolve("synod"));
         Files.copy(root.resolve("pom.xml"), checkout.resolve("pom.xml"));

@@ -5,9 +5,13 @@ import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -20,8 +24,9 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "settle",
         description = {
-            "Makes the nodes at these addresses the members. It removes all others, then adds the missing ones, one "
-                    + "at a time, and waits until each votes. If they are the members already, it changes nothing.",
+            "Makes the nodes at these addresses the members. It adds the missing ones, one at a time, and waits until "
+                    + "each votes. Then it removes all others; those that are down or still joining go first of all. "
+                    + "If the nodes are the members already, it changes nothing.",
             "",
             "A missing node must run, and its API must have the port of --url: the verb asks the node for its id. "
                     + "It removes nobody until all missing nodes have answered. It cannot check their peer ports."
@@ -44,6 +49,12 @@ final class SettleCommand extends InstanceCommand {
             defaultValue = "5m",
             description = "time limit (default ${DEFAULT-VALUE})")
     private Duration within = Duration.ZERO;
+
+    /** The addresses of the nodes that this verb has asked for their ids. Their API is known to answer. */
+    private final Set<String> asked = new HashSet<>();
+
+    /** A new voter, which is asked in place of the instance of {@code --url}: that may be removed. */
+    private Optional<InstanceClient> successor = Optional.empty();
 
     /** The result of one look at the members. */
     private sealed interface Step {
@@ -85,7 +96,7 @@ final class SettleCommand extends InstanceCommand {
 
     private Step step() {
         try {
-            return step(instance());
+            return step(successor.orElseGet(this::instance));
         } catch (IOException unanswered) {
             return new Step.Unsettled(String.valueOf(unanswered.getMessage()));
         }
@@ -101,6 +112,7 @@ final class SettleCommand extends InstanceCommand {
         for (var address : addresses) {
             if (members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals)) {
                 int id = newId(instance, address, members);
+                asked.add(address);
                 if (missing.put(id, address) != null) {
                     return new Step.Unsettled("two of the addresses are on the host of node " + id + ". Name it once");
                 }
@@ -108,8 +120,9 @@ final class SettleCommand extends InstanceCommand {
         }
         var surplus = members.valueStream()
                 .filter(member -> !addresses.contains(addressOf(member)))
-                .findFirst();
-        if (surplus.isPresent()) {
+                .min(Comparator.comparing(SettleCommand::isVoter).thenComparing(SettleCommand::isReachable));
+        if (surplus.isPresent() && (missing.isEmpty() || !votes(surplus.get()))) {
+            chooseSuccessor(instance, members);
             return remove(instance, surplus.get());
         }
         if (!missing.isEmpty()) {
@@ -118,6 +131,26 @@ final class SettleCommand extends InstanceCommand {
         var change = reply.json().path("changes").valueStream().findFirst();
         return change.<Step>map(it -> new Step.Unsettled("waiting for node " + it.path("id").asString()))
                 .orElseGet(() -> new Step.Settled(reply));
+    }
+
+    private void chooseSuccessor(InstanceClient instance, JsonNode members) throws IOException {
+        for (var member : members) {
+            if (successor.isEmpty() && votes(member) && asked.contains(addressOf(member))) {
+                successor = Optional.of(instance.at(addressOf(member)));
+            }
+        }
+    }
+
+    private static boolean votes(JsonNode member) {
+        return isVoter(member) && isReachable(member);
+    }
+
+    private static boolean isVoter(JsonNode member) {
+        return member.path("role").asString().equals("voter");
+    }
+
+    private static boolean isReachable(JsonNode member) {
+        return !member.path("state").asString().equals("unreachable");
     }
 
     private static String addressOf(JsonNode member) {

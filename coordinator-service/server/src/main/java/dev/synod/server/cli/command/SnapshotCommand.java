@@ -1,7 +1,6 @@
 package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.process.ExitCode;
-import dev.synod.server.journal.storage.DiskStorage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -116,8 +115,8 @@ public final class SnapshotCommand extends InstanceCommand {
 
     /** Without this, a power failure could undo the renaming. */
     private static void syncDirectoryOf(Path file) {
-        try {
-            new DiskStorage().forceDirectory(file.toAbsolutePath().resolveSibling("."));
+        try (var directory = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
+            directory.force(true);
         } catch (IOException unsupported) {
             // Windows and some network file systems cannot do it, nor can a user who may only add files.
         }

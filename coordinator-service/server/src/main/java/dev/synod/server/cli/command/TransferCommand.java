@@ -51,7 +51,7 @@ public final class TransferCommand extends InstanceCommand {
     }
 
     private static List<Integer> mostAdvancedFirst(InstanceClient instance) throws IOException {
-        return instance.get("/v1/cluster", WITHIN).json().path("members").valueStream()
+        return instance.get("/v1/cluster", WITHIN).orRefuse().json().path("members").valueStream()
                 .filter(member -> member.path("role").asString().equals("voter")
                         && member.path("state").asString().equals("following"))
                 .sorted(Comparator.comparingLong(member -> -member.path("chosenThrough").asLong()))
