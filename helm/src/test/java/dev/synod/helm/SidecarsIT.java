@@ -171,6 +171,7 @@ class SidecarsIT {
             object/metadata/annotations   | {"synod.dev/memory":"much"}       | write for example 256Mi
             object/metadata/annotations   | {"synod.dev/memory":"512m"}       | write for example 256Mi
             object/metadata/annotations   | {"synod.dev/memory":"512"}        | write for example 256Mi
+            object/metadata/annotations   | {"synod.dev/memory":"1Mi"}        | write for example 256Mi
             object/metadata/annotations   | {"synod.dev/cpu":"1Gi"}           | write for example 100m
             object/metadata/annotations   | {"synod.dev/port":"71710"}        | write a port number
             object/metadata/annotations   | {"synod.dev/port":"7173"}         | write a port number

@@ -49,6 +49,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -271,11 +274,23 @@ public final class EmbeddedSynodClient implements SynodClient {
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
 
+        /** Refuses what the REST API refuses. */
+        private final JsonFactory strict = JsonFactory.builder()
+                .disable(CANONICALIZE_PROPERTY_NAMES)
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+                .build();
+
         @Override
         public byte[] write(@Nullable Object data) {
             try {
                 // As the REST client does. Jackson's own bytes are not UTF-8 if a raw value has unpaired surrogates.
-                return mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
+                byte[] json = mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
+                try (var parser = strict.createParser(ObjectReadContext.empty(), json)) {
+                    parser.nextToken();
+                    parser.skipChildren();
+                }
+                return json;
             } catch (JacksonException unwritable) {
                 throw new IllegalArgumentException(unwritable);
             }

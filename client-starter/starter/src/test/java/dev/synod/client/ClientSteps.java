@@ -108,8 +108,11 @@ public abstract class ClientSteps {
     }
 
     static PublishRequest request(String session, String type) {
-        return new PublishRequest(
-                Optional.of(session), Optional.of(type), Optional.of("k"), Map.of("n", 1), Optional.empty());
+        return request(session, type, Map.of("n", 1));
+    }
+
+    static PublishRequest request(String session, String type, Object data) {
+        return new PublishRequest(Optional.of(session), Optional.of(type), Optional.of("k"), data, Optional.empty());
     }
 
     static <T> T asStranger(Supplier<T> work) {

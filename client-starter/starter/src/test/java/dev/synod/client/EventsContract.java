@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.util.RawValue;
 
 /** The part of {@link SynodClientContract} about events and cursors. */
 public abstract class EventsContract extends ClientSteps {
@@ -40,6 +42,18 @@ public abstract class EventsContract extends ClientSteps {
             assertThat(read.get(0).key()).contains("k");
             assertThat(client().events(topic, 2, Duration.ZERO)).extracting(Event::type).containsExactly("three");
             assertThat(client().events(topic, 3, Duration.ZERO)).isEmpty();
+        }
+
+        /** Otherwise an application's tests would pass, and its events be lost in production. */
+        @Test
+        void dataWithADuplicateKeyOrTooManyLevelsIsRefused() {
+            var session = session("a");
+            Consumer<String> publish = json -> client().publish(
+                    topic, List.of(request(session, "one", new RawValue(json))), UUID.randomUUID().toString());
+
+            publish.accept("[".repeat(400) + "]".repeat(400));
+            refused(ProblemType.INVALID_REQUEST, () -> publish.accept("[".repeat(401) + "]".repeat(401)));
+            refused(ProblemType.INVALID_REQUEST, () -> publish.accept("{\"id\":1,\"id\":2}"));
         }
 
         @Test

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /** Converts the data of events to and from JSON, with the library that the caller uses. */
 public interface EventJson {
 
+    /** How deep a client's data may be nested. Jackson reads up to 500 levels by default, and an answer adds some. */
+    int DEEPEST = 400;
+
     /**
      * Writes a client's data as bytes.
      *

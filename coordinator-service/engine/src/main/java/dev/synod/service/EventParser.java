@@ -91,7 +91,8 @@ final class EventParser {
         try {
             bytes = json.write(data);
         } catch (IllegalArgumentException unwritable) {
-            fields.reject(field, "must be JSON that can be written in UTF-8");
+            fields.reject(field, "must be JSON in UTF-8, without duplicate keys, and nested at most "
+                    + EventJson.DEEPEST + " deep");
             return Optional.empty();
         }
         if (bytes.length > EventContent.Json.LONGEST) {

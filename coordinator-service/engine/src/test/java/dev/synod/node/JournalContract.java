@@ -160,6 +160,21 @@ public abstract class JournalContract {
         assertThat(remembered()).isEqualTo(List.of(promise(7), large, wide, promise(8), promise(9)));
     }
 
+    /** A journal in a database reads them in pages of a few. */
+    @Test
+    void manyLargeBatchesComeBackInOrder() {
+        var votes = IntStream.rangeClosed(1, 7)
+                .<Persist>mapToObj(slot -> new Voted(ballot(7), new Slot(slot), List.of(payload(slot * 200_000))))
+                .toList();
+        try (Journal journal = opened()) {
+            for (Persist vote : votes) {
+                journal.append(vote);
+                journal.sync();
+            }
+        }
+        assertThat(remembered()).isEqualTo(votes);
+    }
+
     @Test
     void aNewJournalHasNoSnapshot() {
         try (Journal journal = opened()) {

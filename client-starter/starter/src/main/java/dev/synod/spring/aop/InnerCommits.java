@@ -31,7 +31,7 @@ final class InnerCommits {
         return Optional.ofNullable(context.getOrDefault(InnerCommits.class, SUBSCRIBING.get()));
     }
 
-    /** Runs the code that subscribes to the work. */
+    /** Subscribes to work without a context. Events that its subscriber begins meanwhile are awaited too. */
     void during(Runnable subscribing) {
         var before = SUBSCRIBING.get();
         SUBSCRIBING.set(this);

@@ -53,9 +53,9 @@ public final class ContextHeader {
         return hosts.includeAddress(address);
     }
 
-    /** The header's value for a request to this host. */
+    /** The header's value for a request to this host. Also of an empty context: without one, none comes back. */
     Optional<String> to(@Nullable String host) {
-        return tells(host) ? current() : Optional.empty();
+        return tells(host) ? Optional.of(CausalContextHolder.current().toString()) : Optional.empty();
     }
 
     /** Parses a received header; empty if it is invalid. */

@@ -95,6 +95,17 @@ class ContextClientsTest {
         assertThat(CausalContextHolder.current()).isEqualTo(MINE.merge(THEIRS));
     }
 
+    /** A service returns its context only to a caller that has sent one. */
+    @Test
+    void aThreadThatKnowsNothingSendsAnEmptyContext() {
+        CausalContextHolder.replace(CausalContext.EMPTY);
+
+        runner.run(context -> getBy(context.getBean(RestClient.Builder.class)));
+
+        assertThat(heard).containsExactly("lamport=0");
+        assertThat(CausalContext.parse("lamport=0")).isEqualTo(CausalContext.EMPTY);
+    }
+
     @Test
     void aRestTemplateDoesToo() {
         runner.run(context -> context.getBean(RestTemplateBuilder.class).build().getForEntity(address(), Void.class));

@@ -323,7 +323,6 @@ class ReactiveTransactionTest {
         });
     }
 
-    /** If they shared it, calls that exclude each other would run side by side. */
     @Test
     void aFluxKeepsItsLockForARequestThatItsSubscriberMakesInOnNext() {
         with((shop, transaction) -> {
@@ -336,6 +335,7 @@ class ReactiveTransactionTest {
         });
     }
 
+    /** If they shared it, calls that exclude each other would run side by side. */
     @Test
     void callsOfTheSubscriberDoNotShareTheLockOfAFlux() {
         with((shop, transaction) -> {

@@ -291,6 +291,29 @@ class DashboardInBrowserTest {
         assertThat(requests).isEqualTo(1);
     }
 
+    /** It would act on something else than what the page shows. */
+    @Test
+    void aDialogClosesIfThePageChanges() {
+        var page = askToBreak();
+
+        page.evaluate("location.hash = '#/locks/another'");
+
+        assertThat(page.locator("dialog")).hasCount(0);
+    }
+
+    @Test
+    void aHistoryGoesOnIfTheClusterHasDeletedTheEventsThatItHasRead() {
+        var page = browser.open("#/locks/" + lock, Look.LIGHT);
+        assertThat(page.locator(".events")).containsText(session + " got the lock");
+        page.route(Pattern.compile("events\\?key=.*&after="), gone -> gone.fulfill(
+                new Route.FulfillOptions().setStatus(410).setBody("{}")));
+
+        http.delete("/v1/locks/" + lock + "/holds/a").is(204);
+
+        assertThat(page.locator(".events")).containsText(session + " released the lock");
+        assertThat(page.locator(".events li")).hasCount(2);
+    }
+
     private Page askToBreak() {
         var page = browser.open("#/locks/" + lock, Look.LIGHT);
         button(page, "Operate").click();

@@ -121,8 +121,7 @@ public final class NodeProblems {
                     "is not ready: it has applied slot " + node.appliedThrough() + " of " + node.announced() + ".",
                     needsHelp ? "Solve its other problems first." : CATCH_UP);
         }
-        boolean onlyDiffers = node.storage().stateDiffers() && node.membership().voting();
-        node.membership().obstacle().filter(why -> !onlyDiffers).ifPresent(why -> found.add(new Item(
+        whyNotVoting().ifPresent(why -> found.add(new Item(
                 "node-does-not-vote",
                 Severity.warning,
                 "Node " + node.self() + " does not vote: " + why + ".",
@@ -130,8 +129,15 @@ public final class NodeProblems {
                 about(node.self()))));
     }
 
+    /** A voter whose state differs has an obstacle too, but it votes. */
+    private Optional<String> whyNotVoting() {
+        return node.storage().stateDiffers() && node.membership().voting()
+                ? Optional.empty()
+                : node.membership().obstacle();
+    }
+
     private String remedyForNoPresident(Set<NodeId> connected) {
-        if (node.membership().obstacle().isPresent()) {
+        if (whyNotVoting().isPresent()) {
             return "This node does not vote: see its other problems. Other voters may not vote either, or be down.";
         }
         var voters = node.membership().configuration().voters().nodes();

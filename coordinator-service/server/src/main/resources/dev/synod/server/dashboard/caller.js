@@ -113,6 +113,7 @@ function open(title, confirm, content, onConfirm) {
     dialog.remove();
     dialog = null;
   });
+  window.addEventListener('hashchange', () => dialog.close(), {signal: closed.signal}); // it belongs to this page
   document.body.append(dialog);
   dialog.showModal();
   dialog.querySelector('input, .primary').focus();

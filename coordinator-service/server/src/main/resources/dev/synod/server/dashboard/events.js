@@ -93,15 +93,18 @@ export function history(place, api, topic, key, concerns = () => true) {
           query.set('after', next);
         }
         page = await api.get(`/v1/topics/${topic}/events?${query}`);
-        found.unshift(...page.events.filter(concerns).toReversed());
+        const newest = found[0]?.sequence ?? 0;
+        found.unshift(...page.events.filter((event) => event.sequence > newest).filter(concerns).toReversed());
         found.length = Math.min(found.length, SHOWN);
         next = page.next;
       } while (page.events.length === READ_AT_ONCE);
       replace(place, found.length ? eventList(found) : element('p', {class: 'muted'}, 'Nothing is stored.'));
     } catch (failure) {
       isForbidden = failure.status === 403;
-      if (failure.status === 410) {
+      if (failure.status === 410 && next !== null) { // the cluster has deleted all that was read
         next = null;
+        await read();
+        return;
       }
       replace(place, element('p', {class: 'muted'}, failure.message));
     }

@@ -72,7 +72,9 @@ class SettleCommandTest {
 
     /** The cluster refuses to remove another one first. */
     @ParameterizedTest
-    @CsvSource({"catching-up, unreachable, 2", "unreachable, catching-up, 3", "following, unreachable, 3"})
+    @CsvSource({
+        "joining, unreachable, 2", "unreachable, joining, 3", "following, unreachable, 3", "following, catching-up, 3"
+    })
     void aNodeThatDoesNotVoteIsRemovedFirst(String second, String third, int removed) {
         hasMembers(second, third);
 
@@ -81,13 +83,36 @@ class SettleCommandTest {
         assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/" + removed);
     }
 
+    @Test
+    void theNodeThatIsAskedIsRemovedLast() {
+        instance.answers("GET /v1/cluster", "{\"self\":2}");
+
+        instance.run("members", "settle", "--within=0s", "a:7172");
+
+        assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");
+    }
+
+    /** Followers hear only their president, so during an election they take each other for unreachable. */
+    @Test
+    void nobodyIsRemovedWithoutAPresident() {
+        instance.answers("GET /v1/cluster", "{\"self\":4}").answers("GET /v1/cluster/members", """
+                {"members":[{"id":1,"address":"a:7172","role":"voter","state":"following"},
+                {"id":3,"address":"c:7172","role":"voter","state":"unreachable"}]}""");
+
+        var run = instance.run("members", "settle", "--within=0s", "a:7172", "127.0.0.1:7172");
+
+        assertThat(run.said()).contains("waiting for a president");
+        assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
+    }
+
     private void hasMembers(String second, String third) {
-        UnaryOperator<String> role = state -> state.equals("catching-up") ? "observer" : "voter";
+        UnaryOperator<String> fields = state -> state.equals("joining")
+                ? "\"role\":\"observer\",\"state\":\"catching-up\""
+                : "\"role\":\"voter\",\"state\":\"" + state + "\"";
         instance.answers("GET /v1/cluster/members", """
                 {"members":[{"id":1,"address":"a:7172","role":"voter","state":"presiding"},
-                {"id":2,"address":"b:7172","role":"%s","state":"%s"},
-                {"id":3,"address":"c:7172","role":"%s","state":"%s"}]}"""
-                .formatted(role.apply(second), second, role.apply(third), third));
+                {"id":2,"address":"b:7172",%s},{"id":3,"address":"c:7172",%s}]}"""
+                .formatted(fields.apply(second), fields.apply(third)));
     }
 
     @Test

@@ -5,13 +5,11 @@ import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -50,11 +48,24 @@ final class SettleCommand extends InstanceCommand {
             description = "time limit (default ${DEFAULT-VALUE})")
     private Duration within = Duration.ZERO;
 
-    /** The addresses of the nodes that this verb has asked for their ids. Their API is known to answer. */
-    private final Set<String> asked = new HashSet<>();
+    /** How much a member adds to a quorum; the least comes first. */
+    private enum Fitness {
+        JOINING,
+        DOWN,
+        BEHIND,
+        VOTING;
 
-    /** A new voter, which is asked in place of the instance of {@code --url}: that may be removed. */
-    private Optional<InstanceClient> successor = Optional.empty();
+        static Fitness of(JsonNode member) {
+            if (!member.path("role").asString().equals("voter")) {
+                return JOINING;
+            }
+            return switch (member.path("state").asString()) {
+                case "unreachable" -> DOWN;
+                case "catching-up" -> BEHIND;
+                default -> VOTING;
+            };
+        }
+    }
 
     /** The result of one look at the members. */
     private sealed interface Step {
@@ -96,7 +107,7 @@ final class SettleCommand extends InstanceCommand {
 
     private Step step() {
         try {
-            return step(successor.orElseGet(this::instance));
+            return step(instance());
         } catch (IOException unanswered) {
             return new Step.Unsettled(String.valueOf(unanswered.getMessage()));
         }
@@ -112,18 +123,20 @@ final class SettleCommand extends InstanceCommand {
         for (var address : addresses) {
             if (members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals)) {
                 int id = newId(instance, address, members);
-                asked.add(address);
                 if (missing.put(id, address) != null) {
                     return new Step.Unsettled("two of the addresses are on the host of node " + id + ". Name it once");
                 }
             }
         }
-        var surplus = members.valueStream()
-                .filter(member -> !addresses.contains(addressOf(member)))
-                .min(Comparator.comparing(SettleCommand::isVoter).thenComparing(SettleCommand::isReachable));
-        if (surplus.isPresent() && (missing.isEmpty() || !votes(surplus.get()))) {
-            chooseSuccessor(instance, members);
-            return remove(instance, surplus.get());
+        var surplus = members.valueStream().filter(member -> !addresses.contains(addressOf(member))).toList();
+        if (!surplus.isEmpty()) {
+            if (members.valueStream().noneMatch(member -> member.path("state").asString().equals("presiding"))) {
+                return new Step.Unsettled("waiting for a president"); // without one, any member may seem down
+            }
+            var next = firstToRemove(instance, surplus);
+            if (missing.isEmpty() || Fitness.of(next).compareTo(Fitness.DOWN) <= 0) {
+                return remove(instance, next);
+            }
         }
         if (!missing.isEmpty()) {
             return add(instance, missing.firstEntry().getValue(), missing.firstEntry().getKey());
@@ -133,24 +146,11 @@ final class SettleCommand extends InstanceCommand {
                 .orElseGet(() -> new Step.Settled(reply));
     }
 
-    private void chooseSuccessor(InstanceClient instance, JsonNode members) throws IOException {
-        for (var member : members) {
-            if (successor.isEmpty() && votes(member) && asked.contains(addressOf(member))) {
-                successor = Optional.of(instance.at(addressOf(member)));
-            }
-        }
-    }
-
-    private static boolean votes(JsonNode member) {
-        return isVoter(member) && isReachable(member);
-    }
-
-    private static boolean isVoter(JsonNode member) {
-        return member.path("role").asString().equals("voter");
-    }
-
-    private static boolean isReachable(JsonNode member) {
-        return !member.path("state").asString().equals("unreachable");
+    /** The cluster refuses to remove a fitter one first. The node that is asked goes last: it then learns late. */
+    private static JsonNode firstToRemove(InstanceClient instance, List<JsonNode> members) throws IOException {
+        var self = instance.get("/v1/cluster", WITHIN).json().path("self");
+        return Collections.min(
+                members, Comparator.comparing(Fitness::of).thenComparing(member -> member.path("id").equals(self)));
     }
 
     private static String addressOf(JsonNode member) {

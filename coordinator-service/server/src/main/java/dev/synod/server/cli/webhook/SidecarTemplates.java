@@ -25,9 +25,12 @@ record SidecarTemplates(Path directory, String standard) {
 
     private static final String ANNOTATION = "synod.dev/";
     private static final String ENDING = ".yaml";
+    private static final Pattern MEMORY = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(|k|M|G|Ki|Mi|Gi)");
+    private static final Map<String, Integer> BYTES = Map.of(
+            "", 1, "k", 1_000, "M", 1_000_000, "G", 1_000_000_000, "Ki", 1 << 10, "Mi", 1 << 20, "Gi", 1 << 30);
 
-    /** For Kubernetes, 512m is half a byte. With so little the sidecar never starts, and so neither does its pod. */
-    private static final Pattern MEMORY = Pattern.compile("[0-9]+(\\.[0-9]+)?[MG]i?|[0-9]{6,}(k|Ki)|[0-9]{9,}");
+    /** With less, the sidecar never starts, and so neither does its pod. For Kubernetes, 512m is half a byte. */
+    private static final int LEAST_MEMORY = 64 << 20;
 
     private static final Pattern CPU = Pattern.compile("[0-9]+(\\.[0-9]+)?m?");
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
@@ -40,11 +43,17 @@ record SidecarTemplates(Path directory, String standard) {
         var sidecar = ofCluster(annotation(annotations, "cluster").orElse(standard));
         annotation(annotations, "port", SidecarTemplates::isPort, "write a port number, for example 7271, but not 7173")
                 .ifPresent(number -> listen(sidecar, number));
-        annotation(annotations, "memory", MEMORY.asMatchPredicate(), "write for example 256Mi")
+        annotation(annotations, "memory", SidecarTemplates::isEnoughMemory, "write for example 256Mi, at least 64Mi")
                 .ifPresent(quantity -> allot(sidecar, "memory", quantity));
         annotation(annotations, "cpu", CPU.asMatchPredicate(), "write for example 100m")
                 .ifPresent(quantity -> allot(sidecar, "cpu", quantity));
         return sidecar;
+    }
+
+    private static boolean isEnoughMemory(String text) {
+        var quantity = MEMORY.matcher(text);
+        return quantity.matches()
+                && Double.parseDouble(quantity.group(1)) * BYTES.getOrDefault(quantity.group(2), 0) >= LEAST_MEMORY;
     }
 
     private static boolean isPort(String text) {

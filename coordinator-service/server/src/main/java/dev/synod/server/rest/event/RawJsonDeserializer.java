@@ -2,6 +2,7 @@ package dev.synod.server.rest.event;
 
 import dev.synod.api.event.PublishRequest;
 import dev.synod.coordination.Texts;
+import dev.synod.service.EventJson;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -19,9 +20,6 @@ import tools.jackson.databind.util.RawValue;
  * {"a":0}} would need 30 MB of heap.
  */
 public final class RawJsonDeserializer extends ValueDeserializer<Object> {
-
-    /** Jackson reads up to 500 levels by default, and an answer adds some around the data. */
-    private static final int DEEPEST = 400;
 
     /** Adds this deserializer to {@link PublishRequest}, which knows nothing of Jackson. */
     public interface OfEvent {
@@ -41,8 +39,8 @@ public final class RawJsonDeserializer extends ValueDeserializer<Object> {
             int depth = 0;
             do {
                 depth += depthOf(parser.currentToken());
-                if (depth > DEEPEST) {
-                    throw DatabindException.from(parser, "it is nested more than " + DEEPEST + " deep");
+                if (depth > EventJson.DEEPEST) {
+                    throw DatabindException.from(parser, "it is nested more than " + EventJson.DEEPEST + " deep");
                 }
                 copy(parser, generator);
             } while (depth > 0 && parser.nextToken() != null);
