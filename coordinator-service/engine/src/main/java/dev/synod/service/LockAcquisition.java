@@ -133,7 +133,9 @@ final class LockAcquisition<T> {
                         lock.lock(),
                         lock.holders(),
                         lock.queueLength(),
-                        lock.withheld().map(delay -> node.remainingDelay(lock.lock(), delay, request))))
+                        lock.withheld()
+                                .filter(delay -> !delay.isZero()) // only a pause between two batches of grants
+                                .map(delay -> node.remainingDelay(lock.lock(), delay, request))))
                 .toList());
     }
 

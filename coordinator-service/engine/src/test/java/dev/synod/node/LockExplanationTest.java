@@ -91,6 +91,19 @@ class LockExplanationTest {
     }
 
     @Test
+    void aLockDelayDoesNotHideTheOtherHoldersOrAdviseToBreakThem() {
+        var living = people.session("living");
+        people.ask("ledger", living, "permit", "60s");
+        people.ask("ledger", people.session("dying", "2s"), "permit", "60s");
+        people.advance(Duration.ofSeconds(12));
+
+        var why = people.whyLock("ledger");
+
+        assertThat(reason(why, "lock-delay").toString()).contains("Wait 5").doesNotContain("synod locks break");
+        assertThat(why.reasons().toString()).contains(living);
+    }
+
+    @Test
     void itsHolderHasStoppedToSendKeepAlives() {
         var dying = people.session("dying", "30s");
         people.done(people.sessions().keepAlive(dying, people.request()).await());

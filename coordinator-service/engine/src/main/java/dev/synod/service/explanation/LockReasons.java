@@ -55,8 +55,12 @@ public final class LockReasons {
     }
 
     private String answer(Duration delayLeft) {
+        if (lock.withheld().filter(Duration::isZero).isPresent()) { // a pause between two batches of grants
+            return (lock.holders().isEmpty() ? "" : held() + " ") + "It is being granted to those that wait.";
+        }
         if (lock.withheld().isPresent()) {
-            return withheld(lock.withheld().get(), delayLeft);
+            var delay = withheld(lock.withheld().get(), delayLeft);
+            return delay + (lock.holders().isEmpty() ? "" : " " + held()) + others();
         }
         if (lock.holders().isEmpty()) {
             return lock.waiting().isEmpty() ? free() : reserved();
@@ -79,14 +83,18 @@ public final class LockReasons {
 
     private String withheld(Duration delay, Duration left) {
         var last = facts.news().newest(List.of("lock.expired")).flatMap(LockReasons::holdOf);
+        var holder = lock.holders().isEmpty() ? "its last holder" : "one holder";
+        var remedy = lock.holders().isEmpty()
+                ? ", or end the delay: " + Remedies.breakLock(name)
+                : ". Breaking the lock would also take it from its other holders.";
         add(
                 "lock-delay",
-                last.map(hold -> "The session of its last holder, " + session(hold) + ", expired.")
-                                .orElse("The session of its last holder expired.")
+                last.map(hold -> "The session of " + holder + ", " + session(hold) + ", expired.")
+                                .orElse("The session of " + holder + " expired.")
                         + " The holder asked for a lock delay of " + TimeText.lasted(delay)
                         + ", so that its last writes can arrive before anybody else gets the lock.",
-                "Wait " + TimeText.lasted(left) + ", or end the delay: " + Remedies.breakLock(name));
-        return "Nobody gets it for another " + TimeText.lasted(left) + ": its lock delay is running." + others();
+                "Wait " + TimeText.lasted(left) + remedy);
+        return "Nobody gets it for another " + TimeText.lasted(left) + ": its lock delay is running.";
     }
 
     /** A hold of several locks keeps its place in the queue of a free lock until it can have all of them. */
