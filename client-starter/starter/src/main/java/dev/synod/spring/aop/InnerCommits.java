@@ -31,7 +31,7 @@ final class InnerCommits {
         return Optional.ofNullable(context.getOrDefault(InnerCommits.class, SUBSCRIBING.get()));
     }
 
-    /** Subscribes to work without a context. Events that its subscriber begins meanwhile are awaited too. */
+    /** Subscribes to the work. Events that its subscriber begins meanwhile cannot be told apart, and count too. */
     void during(Runnable subscribing) {
         var before = SUBSCRIBING.get();
         SUBSCRIBING.set(this);

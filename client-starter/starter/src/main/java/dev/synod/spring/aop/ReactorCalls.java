@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscriber;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -154,7 +153,7 @@ final class ReactorCalls {
                     inner = guard.inner(invocation);
                     LockUse.runWith(locks, () -> {
                         var begun = result(() -> untilLost(flux(guard.proceed(invocation, granted, before)), granted));
-                        subscribe(begun, next);
+                        commits.during(() -> begun.subscribe(next));
                     });
                 } finally {
                     CurrentLease.leave(outer);
@@ -167,14 +166,6 @@ final class ReactorCalls {
                         notBegun = Optional.of(WorkResult.failed(lost));
                         return refused(before);
                     });
-        }
-
-        private void subscribe(Flux<Object> work, Subscriber<? super Object> next) {
-            if (guard.end().publisher().passesContext()) {
-                work.subscribe(next);
-            } else {
-                commits.during(() -> work.subscribe(next));
-            }
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {

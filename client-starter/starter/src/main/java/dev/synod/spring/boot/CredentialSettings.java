@@ -81,7 +81,12 @@ final class CredentialSettings {
             return Optional::empty;
         }
         try {
-            var context = new AtomicReference<>(bundles.get().getBundle(name).createSslContext());
+            var bundle = bundles.get().getBundle(name);
+            if (bundle.getOptions().isSpecified()) {
+                LOG.warn("Synod's client ignores the options of the SSL bundle {}. Limit protocols and ciphers at the"
+                        + " coordinator, or with jdk.tls.client.protocols and jdk.tls.client.cipherSuites", name);
+            }
+            var context = new AtomicReference<>(bundle.createSslContext());
             bundles.get().addBundleUpdateHandler(name, changed -> context.set(changed.createSslContext()));
             return () -> Optional.of(context.get());
         } catch (NoSuchSslBundleException unknown) {

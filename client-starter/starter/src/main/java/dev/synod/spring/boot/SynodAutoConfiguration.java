@@ -43,7 +43,6 @@ import org.springframework.util.function.SingletonSupplier;
         })
 // Last: otherwise those that it comes after would move before others, such as Kafka's transaction manager.
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
-@EnableConfigurationProperties(SynodProperties.class)
 public final class SynodAutoConfiguration {
 
     /** Name of a {@code Clock} bean that replaces the system clock when firing times are computed. */
@@ -52,6 +51,7 @@ public final class SynodAutoConfiguration {
     /** If Synod is enabled. */
     @Configuration(proxyBeanMethods = false)
     @Conditional(OnSynodEnabled.class)
+    @EnableConfigurationProperties(SynodProperties.class)
     @Import(SynodClientConfiguration.class)
     static class Present {
 

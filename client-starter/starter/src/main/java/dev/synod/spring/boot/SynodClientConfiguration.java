@@ -26,6 +26,8 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -63,8 +65,7 @@ class SynodClientConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    SynodClient synodClient(
-            SynodProperties settings, SynodConnectionDetails details, DefaultListableBeanFactory beans) {
+    SynodClient synodClient(SynodProperties settings, DefaultListableBeanFactory beans) {
         if (settings.mode() == Mode.EMBEDDED) {
             var loader = beans.getBeanClassLoader();
             return EmbeddedEngine.connect(loader == null ? EmbeddedEngine.class.getClassLoader() : loader, beans);
@@ -73,9 +74,21 @@ class SynodClientConfiguration {
         // Looked up at the first request: a tracer needs beans that are created later.
         var trace = SingletonSupplier.of(
                 () -> beans.getBeanProvider(TraceHeader.class).getIfAvailable(() -> TraceHeader.NONE));
-        return new RestSynodClient(RestSettings.of(details.endpoints())
+        return new RestSynodClient(RestSettings.of(details(beans).endpoints())
                 .withAccess(access)
                 .withTrace(() -> trace.obtain().current()));
+    }
+
+    /** Several are not joined: they may be different clusters, each of which would elect a leader. */
+    private static SynodConnectionDetails details(BeanFactory beans) {
+        try {
+            return beans.getBean(SynodConnectionDetails.class);
+        } catch (NoUniqueBeanDefinitionException several) {
+            throw new InvalidSettingException(
+                    "containers or Docker Compose provide several coordinators: " + several.getBeanNamesFound(),
+                    "In the compose file, give all but one the label org.springframework.boot.ignore. To use all nodes"
+                            + " of one cluster, give each that label, and set synod.client.endpoints.");
+        }
     }
 
     @Bean

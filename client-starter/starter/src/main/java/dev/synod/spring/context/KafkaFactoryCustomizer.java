@@ -17,6 +17,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.RoutingKafkaTemplate;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.BatchInterceptor;
 import org.springframework.kafka.listener.CompositeBatchInterceptor;
@@ -67,6 +69,10 @@ final class KafkaFactoryCustomizer extends PhasedLifecycle implements BeanPostPr
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (bean instanceof DefaultKafkaProducerFactory<?, ?> producers) {
             tell(producers);
+        } else if (bean instanceof KafkaTemplate<?, ?> template
+                && !(template instanceof RoutingKafkaTemplate) // it has no single factory
+                && template.getProducerFactory() instanceof DefaultKafkaProducerFactory<?, ?> own) {
+            tell(own); // it may be no bean
         } else if (bean instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> listeners) {
             hear(listeners);
         } else if (bean instanceof AbstractMessageListenerContainer<?, ?> container) {

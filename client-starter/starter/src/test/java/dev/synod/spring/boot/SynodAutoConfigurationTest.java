@@ -47,7 +47,7 @@ class SynodAutoConfigurationTest {
     @ParameterizedTest
     @ValueSource(strings = {"synod.client.enabled=false", "synod.client.mode=disabled"})
     void whereItIsSwitchedOffMethodsRunPlainly(String off) {
-        runner.withPropertyValues(off).run(context -> {
+        runner.withPropertyValues(off, "synod.client.endpoints=${ONLY_IN_PRODUCTION}").run(context -> {
             assertThat(context).doesNotHaveBean(SynodAdvisors.class);
             assertThat(context.getBean(Counted.class).run()).isEqualTo(1);
         });

@@ -24,6 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.context.support.GenericApplicationContext;
 
 /** Does an application find the coordinator that a container is, without a setting? No engine is needed to know. */
 class ConnectionsTest {
@@ -69,6 +70,18 @@ class ConnectionsTest {
     void anotherServiceIsNone() {
         assertThat(endpointsBeside(new StartedElsewhere("example/ours:7", Map.of())))
                 .containsExactly(URI.create("http://localhost:1"));
+    }
+
+    /** They may be different clusters, each of which would elect a leader. */
+    @Test
+    void severalServicesAreRefusedWithTheRemedy() {
+        var application = application(Application.class);
+        application.addInitializers((GenericApplicationContext context) -> List.of("one", "two").forEach(name ->
+                context.registerBean(name, SynodConnectionDetails.class, () -> List::of)));
+
+        assertThatThrownBy(() -> application.run(SETTINGS))
+                .rootCause()
+                .hasMessageContaining("several coordinators: [one, two]");
     }
 
     private static List<URI> endpointsBeside(RunningService service) {

@@ -30,7 +30,9 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.ContainerCustomizer;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.RoutingKafkaTemplate;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListener;
@@ -96,6 +98,17 @@ class KafkaContextTest {
         context.getAutowireCapableBeanFactory().initializeBean(copy, "copy");
 
         assertThat((List<?>) copy.getConfigurationProperties().get("interceptor.classes")).hasSize(2);
+    }
+
+    @Test
+    void aTemplateWithItsOwnFactorySendsTheContextToo(ApplicationContext context) {
+        var own = new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(Map.of()));
+
+        context.getAutowireCapableBeanFactory().initializeBean(own, "own");
+        context.getAutowireCapableBeanFactory().initializeBean(new RoutingKafkaTemplate(Map.of()), "routing");
+
+        assertThat(own.getProducerFactory().getConfigurationProperties())
+                .containsEntry("interceptor.classes", List.of(ContextProducerInterceptor.class));
     }
 
     /** Both are polled at once. */

@@ -35,10 +35,15 @@ class CancelledEventTest {
 
     /** RxJava's types pass no context from the lock to the event. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theLockIsHeldUntilTheEventIsPublished(boolean withRxJava) {
+    @ValueSource(strings = {"Reactor", "RxJava", "RxJava in Reactor"})
+    void theLockIsHeldUntilTheEventIsPublished(String library) {
         withTill(till -> {
-            var subscription = (withRxJava ? Mono.from(till.sellOne().toFlowable()) : till.sell()).subscribe();
+            var sale = switch (library) {
+                case "Reactor" -> till.sell();
+                case "RxJava" -> Mono.from(till.sellOne().toFlowable());
+                default -> till.locked(Mono.from(till.countOne().toFlowable()));
+            };
+            var subscription = sale.subscribe();
             sent.acquire();
 
             subscription.dispose();
@@ -96,6 +101,16 @@ class CancelledEventTest {
         @CausalEvent(topic = "visits")
         public Mono<String> count() {
             return Mono.just("counted");
+        }
+
+        @CausalEvent(topic = "visits")
+        public Single<String> countOne() {
+            return Single.just("counted");
+        }
+
+        @DistributedLock("till")
+        public Mono<String> locked(Mono<String> work) {
+            return work;
         }
 
         @DistributedLock("till")

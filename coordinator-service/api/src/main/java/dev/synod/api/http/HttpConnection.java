@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -260,6 +261,9 @@ public final class HttpConnection implements Closeable {
         var secured = (SSLSocket) trusted().getSocketFactory().createSocket(socket, url.getHost(), port, true);
         var parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS"); // else any trusted certificate would do
+        if (url.getHost().matches("[^.:]+")) { // the JDK sends only names with a dot
+            parameters.setServerNames(List.of(new SNIHostName(url.getHost())));
+        }
         secured.setSSLParameters(parameters);
         try {
             secured.startHandshake();

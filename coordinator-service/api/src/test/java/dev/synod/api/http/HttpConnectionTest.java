@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.synod.api.http.HttpConnection.Answer;
 import dev.synod.api.http.HttpConnection.Request;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -85,6 +87,24 @@ class HttpConnectionTest {
     void end() throws IOException {
         connection.close();
         server.close();
+    }
+
+    /** A proxy may choose its certificate by that name. The JDK by itself sends only names with a dot. */
+    @Test
+    void aHandshakeNamesAHostWithoutADot() throws Exception {
+        try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var secure = new HttpConnection(
+                        URI.create("https://localhost:" + proxy.getLocalPort()), Optional.empty(), WITHIN)) {
+            var sent = new FutureTask<>(() -> secure.send(new Request("GET", "/", Map.of(), ""), WITHIN));
+            new Thread(sent).start();
+
+            try (var socket = proxy.accept()) {
+                var record = new DataInputStream(socket.getInputStream());
+                record.skipNBytes(3); // its type and version
+                var hello = record.readNBytes(record.readUnsignedShort());
+                assertThat(new String(hello, StandardCharsets.ISO_8859_1)).contains("localhost");
+            }
+        }
     }
 
     private Answer get(String answer) throws IOException {

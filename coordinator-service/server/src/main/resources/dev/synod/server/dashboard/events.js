@@ -93,7 +93,7 @@ export function history(place, api, topic, key, concerns = () => true) {
           query.set('after', next);
         }
         page = await api.get(`/v1/topics/${topic}/events?${query}`);
-        const newest = found[0]?.sequence ?? 0;
+        const newest = found[0]?.sequence ?? 0; // after a 410, a balancer may ask a node that has deleted less
         found.unshift(...page.events.filter((event) => event.sequence > newest).filter(concerns).toReversed());
         found.length = Math.min(found.length, SHOWN);
         next = page.next;

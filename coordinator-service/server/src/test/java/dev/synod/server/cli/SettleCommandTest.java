@@ -86,9 +86,21 @@ class SettleCommandTest {
     @Test
     void theNodeThatIsAskedIsRemovedLast() {
         instance.answers("GET /v1/cluster", "{\"self\":2}");
+        hasMembers("catching-up", "following");
 
         instance.run("members", "settle", "--within=0s", "a:7172");
 
+        assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");
+    }
+
+    /** It may end, or learn of its removal late. */
+    @Test
+    void aNodeIsNotAskedAfterItsOwnRemoval() {
+        instance.answers("GET /v1/cluster", "{\"self\":3}");
+
+        var run = instance.run("members", "settle", "a:7172", "b:7172", "--within=0s");
+
+        assertThat(run.exitCode()).as(run.said()).isZero();
         assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");
     }
 

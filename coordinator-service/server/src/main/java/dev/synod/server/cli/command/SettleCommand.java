@@ -48,16 +48,20 @@ final class SettleCommand extends InstanceCommand {
             description = "time limit (default ${DEFAULT-VALUE})")
     private Duration within = Duration.ZERO;
 
-    /** How much a member adds to a quorum; the least comes first. */
-    private enum Fitness {
+    /** The order of removals. The cluster refuses to remove a member before one that adds less to a quorum. */
+    private enum Turn {
         JOINING,
         DOWN,
         BEHIND,
-        VOTING;
+        VOTING,
+        ASKED;
 
-        static Fitness of(JsonNode member) {
+        static Turn of(JsonNode member, JsonNode asked) {
             if (!member.path("role").asString().equals("voter")) {
                 return JOINING;
+            }
+            if (member.path("id").equals(asked)) {
+                return ASKED;
             }
             return switch (member.path("state").asString()) {
                 case "unreachable" -> DOWN;
@@ -71,6 +75,9 @@ final class SettleCommand extends InstanceCommand {
     private sealed interface Step {
 
         record Settled(HttpReply members) implements Step {}
+
+        /** The last change has removed the node that is asked. It may end, or learn of that late. */
+        record Left() implements Step {}
 
         record Unsettled(String why) implements Step {}
     }
@@ -89,6 +96,10 @@ final class SettleCommand extends InstanceCommand {
             switch (step()) {
                 case Step.Settled(var members) -> {
                     return MembersCommand.show(members, out());
+                }
+                case Step.Left _ -> {
+                    out().println("Settled. The node of --url is removed: ask another one for the members.");
+                    return 0;
                 }
                 case Step.Unsettled(var why) -> {
                     if (!why.equals(told)) {
@@ -133,9 +144,10 @@ final class SettleCommand extends InstanceCommand {
             if (members.valueStream().noneMatch(member -> member.path("state").asString().equals("presiding"))) {
                 return new Step.Unsettled("waiting for a president"); // without one, any member may seem down
             }
-            var next = firstToRemove(instance, surplus);
-            if (missing.isEmpty() || Fitness.of(next).compareTo(Fitness.DOWN) <= 0) {
-                return remove(instance, next);
+            var self = instance.get("/v1/cluster", WITHIN).json().path("self");
+            var next = Collections.min(surplus, Comparator.comparing(member -> Turn.of(member, self)));
+            if (missing.isEmpty() || Turn.of(next, self).compareTo(Turn.DOWN) <= 0) {
+                return remove(instance, next, Turn.of(next, self));
             }
         }
         if (!missing.isEmpty()) {
@@ -146,20 +158,14 @@ final class SettleCommand extends InstanceCommand {
                 .orElseGet(() -> new Step.Settled(reply));
     }
 
-    /** The cluster refuses to remove a fitter one first. The node that is asked goes last: it then learns late. */
-    private static JsonNode firstToRemove(InstanceClient instance, List<JsonNode> members) throws IOException {
-        var self = instance.get("/v1/cluster", WITHIN).json().path("self");
-        return Collections.min(
-                members, Comparator.comparing(Fitness::of).thenComparing(member -> member.path("id").equals(self)));
-    }
-
     private static String addressOf(JsonNode member) {
         return member.path("address").asString();
     }
 
-    private static Step remove(InstanceClient instance, JsonNode member) throws IOException {
+    private static Step remove(InstanceClient instance, JsonNode member, Turn turn) throws IOException {
         var name = "node " + member.path("id").asString() + " at " + addressOf(member);
-        return after("removing " + name, instance.delete(MEMBERS + "/" + member.path("id").asString(), WITHIN));
+        var removed = instance.delete(MEMBERS + "/" + member.path("id").asString(), WITHIN);
+        return removed.ok() && turn == Turn.ASKED ? new Step.Left() : after("removing " + name, removed);
     }
 
     /**
