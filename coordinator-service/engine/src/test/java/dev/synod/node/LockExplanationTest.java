@@ -99,8 +99,8 @@ class LockExplanationTest {
 
         var why = people.whyLock("ledger");
 
-        assertThat(reason(why, "lock-delay").toString()).contains("Wait 5").doesNotContain("synod locks break");
-        assertThat(why.reasons().toString()).contains(living);
+        assertThat(why.reasons().toString()).contains("Wait 5").doesNotContain("synod locks break", "next request");
+        assertThat(why.answer()).contains("It is held by " + living + ".");
     }
 
     @Test

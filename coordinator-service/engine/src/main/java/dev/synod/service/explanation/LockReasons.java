@@ -56,16 +56,19 @@ public final class LockReasons {
 
     private String answer(Duration delayLeft) {
         if (lock.withheld().filter(Duration::isZero).isPresent()) { // a pause between two batches of grants
-            return (lock.holders().isEmpty() ? "" : held() + " ") + "It is being granted to those that wait.";
+            return "It is being granted to those that wait." + holders();
         }
         if (lock.withheld().isPresent()) {
-            var delay = withheld(lock.withheld().get(), delayLeft);
-            return delay + (lock.holders().isEmpty() ? "" : " " + held()) + others();
+            return withheld(lock.withheld().get(), delayLeft) + holders() + others();
         }
         if (lock.holders().isEmpty()) {
             return lock.waiting().isEmpty() ? free() : reserved();
         }
         return held() + others();
+    }
+
+    private String holders() {
+        return lock.holders().isEmpty() ? "" : " It is held by " + named(lock.holders()) + ".";
     }
 
     private String others() {

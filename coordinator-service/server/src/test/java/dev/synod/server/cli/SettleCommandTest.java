@@ -86,11 +86,23 @@ class SettleCommandTest {
     @Test
     void theNodeThatIsAskedIsRemovedLast() {
         instance.answers("GET /v1/cluster", "{\"self\":2}");
-        hasMembers("catching-up", "following");
 
         instance.run("members", "settle", "--within=0s", "a:7172");
 
         assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");
+    }
+
+    /** The cluster would refuse to remove the other one first. */
+    @Test
+    void aNodeThatIsAskedAndDoesNotVoteGoesFirstAndAnotherIsAskedFor() {
+        instance.answers("GET /v1/cluster", "{\"self\":2}");
+        hasMembers("catching-up", "following");
+
+        var run = instance.run("members", "settle", "a:7172");
+
+        assertThat(run.exitCode()).isEqualTo(77);
+        assertThat(run.said()).contains("Run this again with another --url");
+        assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/2");
     }
 
     /** It may end, or learn of its removal late. */

@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
                     + "It removes nobody until all missing nodes have answered. It cannot check their peer ports."
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:these nodes are the members", "77:not settled within --within"})
+        exitCodeList = {" 0:these nodes are the members", "77:not settled; the message says why"})
 final class SettleCommand extends InstanceCommand {
 
     private static final String MEMBERS = "/v1/cluster/members";
@@ -60,13 +60,10 @@ final class SettleCommand extends InstanceCommand {
             if (!member.path("role").asString().equals("voter")) {
                 return JOINING;
             }
-            if (member.path("id").equals(asked)) {
-                return ASKED;
-            }
             return switch (member.path("state").asString()) {
                 case "unreachable" -> DOWN;
                 case "catching-up" -> BEHIND;
-                default -> VOTING;
+                default -> member.path("id").equals(asked) ? ASKED : VOTING;
             };
         }
     }
@@ -76,8 +73,8 @@ final class SettleCommand extends InstanceCommand {
 
         record Settled(HttpReply members) implements Step {}
 
-        /** The last change has removed the node that is asked. It may end, or learn of that late. */
-        record Left() implements Step {}
+        /** The node that is asked is removed. It may end, or learn of further changes late. */
+        record Left(boolean wasLastChange) implements Step {}
 
         record Unsettled(String why) implements Step {}
     }
@@ -97,9 +94,8 @@ final class SettleCommand extends InstanceCommand {
                 case Step.Settled(var members) -> {
                     return MembersCommand.show(members, out());
                 }
-                case Step.Left _ -> {
-                    out().println("Settled. The node of --url is removed: ask another one for the members.");
-                    return 0;
+                case Step.Left(var wasLastChange) -> {
+                    return left(wasLastChange);
                 }
                 case Step.Unsettled(var why) -> {
                     if (!why.equals(told)) {
@@ -114,6 +110,15 @@ final class SettleCommand extends InstanceCommand {
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }
+    }
+
+    private int left(boolean wasLastChange) {
+        if (wasLastChange) {
+            out().println("Settled. The node of --url is removed: ask another one for the members.");
+            return 0;
+        }
+        err().println("synod: the node of --url did not vote, and is removed. Run this again with another --url");
+        return ExitCode.REFUSED;
     }
 
     private Step step() {
@@ -147,7 +152,10 @@ final class SettleCommand extends InstanceCommand {
             var self = instance.get("/v1/cluster", WITHIN).json().path("self");
             var next = Collections.min(surplus, Comparator.comparing(member -> Turn.of(member, self)));
             if (missing.isEmpty() || Turn.of(next, self).compareTo(Turn.DOWN) <= 0) {
-                return remove(instance, next, Turn.of(next, self));
+                var removed = instance.delete(MEMBERS + "/" + next.path("id").asString(), WITHIN);
+                return removed.ok() && next.path("id").equals(self)
+                        ? new Step.Left(missing.isEmpty() && surplus.size() == 1)
+                        : after("removing node " + next.path("id").asString() + " at " + addressOf(next), removed);
             }
         }
         if (!missing.isEmpty()) {
@@ -160,12 +168,6 @@ final class SettleCommand extends InstanceCommand {
 
     private static String addressOf(JsonNode member) {
         return member.path("address").asString();
-    }
-
-    private static Step remove(InstanceClient instance, JsonNode member, Turn turn) throws IOException {
-        var name = "node " + member.path("id").asString() + " at " + addressOf(member);
-        var removed = instance.delete(MEMBERS + "/" + member.path("id").asString(), WITHIN);
-        return removed.ok() && turn == Turn.ASKED ? new Step.Left() : after("removing " + name, removed);
     }
 
     /**
