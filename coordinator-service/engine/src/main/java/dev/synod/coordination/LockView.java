@@ -8,6 +8,7 @@ import java.util.Optional;
 /**
  * A lock at one position. A lock that nobody uses has no holders and no waiting holds.
  *
- * @param withheld the whole lock delay if one is running; nobody gets the lock until it is over
+ * @param withheld the whole lock delay if one is running; nobody gets the lock until it is over. Zero for the
+ *     pause between two batches of grants
  */
 public record LockView(LockName name, List<HoldView> holders, List<HoldView> waiting, Optional<Duration> withheld) {}

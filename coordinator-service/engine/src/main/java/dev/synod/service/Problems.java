@@ -87,7 +87,7 @@ public final class Problems {
         return Problem.of(
                 ProblemType.LOCK_UNAVAILABLE,
                 withheld.isPresent()
-                        ? "The session of the lock's last holder expired, and the lock delay is not over. Try again"
+                        ? "The session of a holder of the lock expired, and the lock delay is not over. Try again"
                                 + " later, or set or raise the field wait in the body."
                         : "The lock is not free. Try again later, or set or raise the field wait in the body.",
                 fields);

@@ -79,8 +79,8 @@ public final class SynodLeaderInitiator
     private final class Standing implements Context {
 
         /**
-         * False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. So does
-         * the event of the next lead.
+         * False as soon as a stop or a yield begins, since they wait for listeners that work while they lead. Also
+         * false after a loss until the next granted event, although this process may lead again.
          */
         @Override
         public boolean isLeader() {

@@ -230,10 +230,10 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public Runnable onLost(Lease lease, Runnable action) {
         var watch = new Watch(lease, action, new AtomicBoolean());
         watches.add(watch);
-        watch(lease); // the call may come from an earlier listener of the grant
         if (lease.equals(givenUp) || !lease.isValid()) {
             watch.ring();
         }
+        watch(lease); // the call may come from an earlier listener of the grant
         return () -> {
             watch.rung().set(true);
             watches.remove(watch);

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
@@ -71,6 +72,7 @@ final class KafkaFactoryCustomizer extends PhasedLifecycle implements BeanPostPr
             tell(producers);
         } else if (bean instanceof KafkaTemplate<?, ?> template
                 && !(template instanceof RoutingKafkaTemplate) // it has no single factory
+                && !(template instanceof ScopedObject) // its target comes here when its scope has begun
                 && template.getProducerFactory() instanceof DefaultKafkaProducerFactory<?, ?> own) {
             tell(own); // it may be no bean
         } else if (bean instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> listeners) {

@@ -39,7 +39,7 @@ import org.springframework.transaction.PlatformTransactionManager;
         })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnBean({Elections.class, Events.class, SynodClient.class, Timers.class})
-@EnableConfigurationProperties(SynodListenerProperties.class)
+@EnableConfigurationProperties({SynodProperties.class, SynodListenerProperties.class})
 public final class SynodListenerAutoConfiguration {
 
     @Bean

@@ -2,6 +2,7 @@ package dev.synod.spring.context;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
@@ -12,12 +13,15 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
@@ -109,6 +113,17 @@ class KafkaContextTest {
 
         assertThat(own.getProducerFactory().getConfigurationProperties())
                 .containsEntry("interceptor.classes", List.of(ContextProducerInterceptor.class));
+    }
+
+    @Test
+    void aScopedTemplateIsNotCalledOutsideItsScope(ApplicationContext context) {
+        var scoped = new ProxyFactory();
+        scoped.addInterface(ScopedObject.class);
+        scoped.setTargetClass(KafkaTemplate.class);
+        scoped.setProxyTargetClass(true);
+        scoped.addAdvice((MethodInterceptor) call -> fail("its scope has not begun"));
+
+        context.getBean(KafkaFactoryCustomizer.class).postProcessAfterInitialization(scoped.getProxy(), "scoped");
     }
 
     /** Both are polled at once. */
