@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -145,18 +146,12 @@ final class SettleCommand extends InstanceCommand {
             }
         }
         var surplus = members.valueStream().filter(member -> !addresses.contains(addressOf(member))).toList();
-        if (!surplus.isEmpty()) {
-            if (members.valueStream().noneMatch(member -> member.path("state").asString().equals("presiding"))) {
-                return new Step.Unsettled("waiting for a president"); // without one, any member may seem down
-            }
-            var self = instance.get("/v1/cluster", WITHIN).json().path("self");
-            var next = Collections.min(surplus, Comparator.comparing(member -> Turn.of(member, self)));
-            if (missing.isEmpty() || Turn.of(next, self).compareTo(Turn.DOWN) <= 0) {
-                var removed = instance.delete(MEMBERS + "/" + next.path("id").asString(), WITHIN);
-                return removed.ok() && next.path("id").equals(self)
-                        ? new Step.Left(missing.isEmpty() && surplus.size() == 1)
-                        : after("removing node " + next.path("id").asString() + " at " + addressOf(next), removed);
-            }
+        if (!surplus.isEmpty() && !hasPresident(members)) {
+            return new Step.Unsettled("waiting for a president"); // without one, any member may seem down
+        }
+        var removal = removeNext(instance, surplus, missing.isEmpty());
+        if (removal.isPresent()) {
+            return removal.get();
         }
         if (!missing.isEmpty()) {
             return add(instance, missing.firstEntry().getValue(), missing.firstEntry().getKey());
@@ -164,6 +159,28 @@ final class SettleCommand extends InstanceCommand {
         var change = reply.json().path("changes").valueStream().findFirst();
         return change.<Step>map(it -> new Step.Unsettled("waiting for node " + it.path("id").asString()))
                 .orElseGet(() -> new Step.Settled(reply));
+    }
+
+    private static boolean hasPresident(JsonNode members) {
+        return members.valueStream().anyMatch(member -> member.path("state").asString().equals("presiding"));
+    }
+
+    /** Empty if it is nobody's turn: members that work stay until all missing nodes are added. */
+    private static Optional<Step> removeNext(InstanceClient instance, List<JsonNode> surplus, boolean areAllAdded)
+            throws IOException {
+        if (surplus.isEmpty()) {
+            return Optional.empty();
+        }
+        var self = instance.get("/v1/cluster", WITHIN).json().path("self");
+        var next = Collections.min(surplus, Comparator.comparing(member -> Turn.of(member, self)));
+        if (!areAllAdded && Turn.of(next, self).compareTo(Turn.DOWN) > 0) {
+            return Optional.empty();
+        }
+        var id = next.path("id");
+        var removed = instance.delete(MEMBERS + "/" + id.asString(), WITHIN);
+        return Optional.of(removed.ok() && id.equals(self)
+                ? new Step.Left(areAllAdded && surplus.size() == 1)
+                : after("removing node " + id.asString() + " at " + addressOf(next), removed));
     }
 
     private static String addressOf(JsonNode member) {

@@ -48,7 +48,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
-            description = "port of an instance's metrics, if they are not at the API's port (default: 7173)")
+            description = "port of an instance's metrics, if they are not at the API's port (default ${DEFAULT-VALUE})")
     private int metricsPort = 7173;
 
     @Override
