@@ -7,7 +7,6 @@ import dev.synod.coordination.TopicView;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import java.util.AbstractList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
@@ -164,9 +163,11 @@ final class TopicEntry {
     /** A ring buffer of events: new ones are added at the end, and old ones are removed at the beginning. */
     static final class EventWindow extends AbstractList<StampedEvent> implements RandomAccess {
 
-        private @Nullable StampedEvent[] ring = new StampedEvent[8];
+        private static final int LEAST_CAPACITY = 8;
+
+        private @Nullable StampedEvent[] ring = new StampedEvent[LEAST_CAPACITY];
         /** For each event, how many bytes all events had that were ever added before it. */
-        private long[] bytesBefore = new long[8];
+        private long[] bytesBefore = new long[LEAST_CAPACITY];
 
         private long bytes;
         private long newest;
@@ -186,14 +187,7 @@ final class TopicEntry {
 
         void append(StampedEvent event, long eventBytes) {
             if (size == ring.length) {
-                @Nullable StampedEvent[] before = ring;
-                long[] earlier = bytesBefore;
-                bytesBefore = new long[2 * earlier.length];
-                for (int i = 0; i < size; i++) {
-                    bytesBefore[i] = earlier[(head + i) & (earlier.length - 1)];
-                }
-                ring = Arrays.copyOf(toArray(StampedEvent[]::new), 2 * before.length);
-                head = 0;
+                resize(2 * ring.length);
             }
             int next = (head + size) & (ring.length - 1);
             ring[next] = event;
@@ -208,7 +202,20 @@ final class TopicEntry {
             ring[head] = null;
             head = (head + 1) & (ring.length - 1);
             size--;
+            if (ring.length > LEAST_CAPACITY && size < ring.length / 4) {
+                resize(ring.length / 2); // the meter counts events, not the places that they once had
+            }
             return first;
+        }
+
+        private void resize(int capacity) {
+            long[] earlier = bytesBefore;
+            bytesBefore = new long[capacity];
+            for (int i = 0; i < size; i++) {
+                bytesBefore[i] = earlier[(head + i) & (earlier.length - 1)];
+            }
+            ring = toArray(new StampedEvent[capacity]);
+            head = 0;
         }
 
         /** Returns about how many bytes the events from this index take. */

@@ -29,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,7 @@ final class HeapMeasurement {
         kinds.put("large event", (all, i) -> all.publish(ORDERS, i, "\"" + "x".repeat(2_000) + "\""));
         kinds.put("event of a publisher that knows a hundred others", HeapMeasurement::publishKnowing);
         kinds.put("topic", (all, i) -> all.publish(new TopicName("topic-" + i), i, "{}"));
+        kinds.put("topic that was longer", HeapMeasurement::publishAndTrim);
     }
 
     public static void main(String[] arguments) {
@@ -204,6 +206,16 @@ final class HeapMeasurement {
         var draft = new EventDraft(
                 "order.placed", Optional.of("order-" + number), EventContent.Json.of(data), List.of());
         return new Command.Publish(session(number), topic, List.of(draft), Optional.empty());
+    }
+
+    private void publishAndTrim(int number) {
+        var draft = new EventDraft("order.placed", Optional.empty(), EventContent.Json.of("{}"), List.of());
+        var topic = new TopicName("topic-" + number / 10);
+        if (number % 10 == 0) {
+            say(new Command.KeepEvents(500, StateMeter.MOST));
+            say(new Command.Publish(session(number), topic, Collections.nCopies(500, draft), Optional.empty()));
+            say(new Command.KeepEvents(1, 1));
+        }
     }
 
     private void publishKnowing(int number) {
