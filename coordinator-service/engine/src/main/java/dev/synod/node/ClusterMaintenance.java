@@ -327,7 +327,10 @@ final class ClusterMaintenance {
     /** A node that cannot keep up, or has no snapshot to give, stays silent. Readers then choose another. */
     private boolean canFeed() {
         return consensus.isPresiding()
-                || (!snapshots.lacksRoom() && consensus.configuration().hasDisks() && digests.difference().isEmpty());
+                || (!snapshots.lacksRoom()
+                        && snapshots.downloadsFrom().isEmpty()
+                        && consensus.configuration().hasDisks()
+                        && digests.difference().isEmpty());
     }
 
     void onReadPosition(Slot through) {

@@ -185,7 +185,8 @@ final class ObserverFeed {
             });
         } else if (readers.size() >= settings.limits().observers()) {
             readers.forEach((node, reader) -> {
-                if (!node.equals(from)) {
+                // A member learns here only while it does not hear the president.
+                if (!node.equals(from) && !consensus.configuration().isMember(node)) {
                     reader.address.ifPresent(address -> others.put(node, address));
                 }
             });

@@ -54,6 +54,9 @@ final class ObserverSync {
     /** For nodes that this one knew: who answers at their address now. Settings may be older than all members. */
     private final Map<NodeId, NodeId> replacements = new TreeMap<>();
 
+    /** The source whose last news were too old. It may still get decrees, but it does not hear the president. */
+    private Optional<NodeId> cutOff = Optional.empty();
+
     private boolean isAnswered;
     private boolean isRequestDue;
     private long toldAt;
@@ -128,6 +131,7 @@ final class ObserverSync {
     /** Chooses a source, if possible one that was not silent. */
     private void choose(Optional<NodeId> preferred, long now) {
         monitor.reset();
+        cutOff = Optional.empty();
         var candidates = new ArrayList<>(candidateSources().keySet());
         candidates.remove(settings.self());
         source.ifPresent(silent::add);
@@ -216,6 +220,7 @@ final class ObserverSync {
     /** Handles news about the president. Returns whether it came from the source. */
     boolean onNews(NodeId from, PresidentNews news, long now) {
         if (news.age() > HEARTBEATS_TO_GIVE_UP * heartbeat) {
+            cutOff = source.equals(Optional.of(from)) ? source : cutOff;
             return false; // old news that nodes repeat to each other
         }
         if (!source.equals(Optional.of(from))) {
@@ -226,6 +231,7 @@ final class ObserverSync {
             ask(now);
         }
         toldAt = now;
+        cutOff = Optional.empty();
         isAnswered = true;
         monitor.onNews(news.announced());
         silent.clear();
@@ -274,7 +280,7 @@ final class ObserverSync {
         if (!source.equals(Optional.of(from))) {
             return;
         }
-        toldAt = now;
+        toldAt = source.equals(cutOff) ? toldAt : now;
         if (first.isAbove(consensus.chosenThrough().next()) && now - askedAt >= heartbeat) {
             ask(now);
         }
