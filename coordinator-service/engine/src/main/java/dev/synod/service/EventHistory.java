@@ -46,7 +46,12 @@ final class EventHistory {
 
     /** Returns the event with this id, if the state still stores it. */
     static Optional<StampedEvent> find(CoordinationState state, String id) {
-        return parse(id).flatMap(state.topics()::find);
+        return parse(id).flatMap(state.topics()::find).filter(event -> !isDeleted(state, event));
+    }
+
+    /** The state stores events of a large deleted topic until later decrees have removed them. */
+    private static boolean isDeleted(CoordinationState state, StampedEvent event) {
+        return event.sequence() < state.topics().seen(event.topic()).first();
     }
 
     /** Returns the event with this id from the archive. */
@@ -127,10 +132,11 @@ final class EventHistory {
 
     /** Returns the direct neighbours among the events that the state stores. */
     static List<StampedEvent> kept(Side side, CoordinationState state, StampedEvent event, int limit) {
-        return switch (side) {
+        var stored = switch (side) {
             case CAUSES -> state.topics().causes(event, limit);
             case EFFECTS -> state.topics().effects(event, limit);
         };
+        return stored.stream().filter(neighbour -> !isDeleted(state, neighbour)).toList();
     }
 
     /** Returns the direct neighbours among stored and archived events; for effects, only the next archived ones. */
