@@ -57,6 +57,28 @@ describe('a history', () => {
       assert.equal(part.relation(one, other), whole.relation(numbers[one], numbers[other])));
   });
 
+  it('keeps the order of a session whose own change it counts as known by way of another session', () => {
+    const cluster = new Cluster();
+    const [one, other, reader] = ['a', 'b', 'c'].map((name) => cluster.open(name));
+    const first = cluster.publish(one, 'order.placed');
+    cluster.take(one, 'ledger');
+    cluster.read(reader, cluster.take(other, 'archive'));
+    cluster.read(one, cluster.publish(reader, 'archive.seen'));
+    const second = cluster.publish(one, 'order.paid');
+    const history = new History(cluster.events);
+    assert.equal(history.relation(history.numbers.get(first.id), history.numbers.get(second.id)), 'before');
+  });
+
+  it('has parts that keep its order, also of changes of the cluster', () => {
+    for (const seed of SEEDS) {
+      const whole = new History(madeHistory(seed, 200).events);
+      const part = stretch(whole, 'type=lock.granted');
+      const numbers = part.events.map(({id}) => whole.numbers.get(id));
+      forPairs(part, (one, other) =>
+        assert.equal(part.relation(one, other), whole.relation(numbers[one], numbers[other])));
+    }
+  });
+
   it('puts the grant of a lock after its release, and strangers beside each other', () => {
     const cluster = new Cluster();
     const [one, other, stranger] = ['a', 'b', 'c'].map((name) => cluster.open(name));
@@ -153,6 +175,28 @@ describe('a layout', () => {
       [[0, 2, 3, 'ledger'], [1, 4, null, 'ledger']]);
   });
 
+  it('does not show a lock as held for ever if its release is not drawn', () => {
+    const cluster = new Cluster();
+    const [one, other] = ['a', 'b'].map((name) => cluster.open(name));
+    cluster.take(one, 'ledger');
+    cluster.publish(one, 'ledger.written');
+    cluster.give(one, 'ledger');
+    cluster.take(other, 'ledger');
+    const whole = new History(cluster.events);
+    const {spans, spanEnds} = new Layout(whole.part([2, 3, 5]));
+    assert.deepEqual(spans.map(({from, to}) => [from, to]), [[0, 1], [2, null]]);
+    assert.ok(!spanEnds.has(1));
+  });
+
+  it('tells two holds of one session apart', () => {
+    const cluster = new Cluster();
+    const session = cluster.open('a');
+    const [grant, release] = [cluster.take(session, 'pool'), cluster.give(session, 'pool')];
+    const events = [[grant, 'x'], [grant, 'y'], [release, 'x'], [release, 'y']].map(([event, hold], position) =>
+      ({...event, id: `${position}`, position, data: {...event.data, hold}}));
+    assert.deepEqual(new Layout(new History(events)).spans.map(({from, to}) => [from, to]), [[0, 2], [1, 3]]);
+  });
+
   it('ends the line of a session that has ended', () => {
     const cluster = new Cluster();
     const [one, other] = ['a', 'b'].map((name) => cluster.open(name));
@@ -216,6 +260,12 @@ describe('a search', () => {
 
   it('finds what never followed', () => {
     assert.deepEqual(found('order.placed -> !order.paid', {sameKey: true}), ['order.placed order-3']);
+  });
+
+  it('limits only whole matches, not those of the first steps', () => {
+    assert.deepEqual(found('order.placed -> order.paid -> !stock.reserved', {sameKey: true, most: 1}),
+      ['order.placed order-2, order.paid order-2']);
+    assert.equal(found('order.placed -> order.paid', {most: 1}).length, 1);
   });
 
   it('says what to write', () => {
@@ -334,4 +384,23 @@ describe('the events of topics', () => {
     assert.ok(place > 400 && place < found.length - 400);
     assert.deepEqual(found, shown.slice(2500 - place, 2500 - place + found.length));
   });
+
+  for (const place of [5, 2000, 2995]) {
+    it(`have no gap around the event ${place} of a topic beside a busier one`, async () => {
+      const busy = Array.from({length: 30_000}, (_, position) => ({
+        id: `${position}`, position, publishedAt: new Date(1e12 + position * 100).toISOString(),
+        ...(position % 10 === 0
+          ? {topic: 'orders', sequence: position / 10 + 1}
+          : {topic: 'synod.locks', sequence: position - Math.floor(position / 10)}),
+      }));
+      const source = new TopicEvents(fakeApi(busy), topics);
+      await source.loadAround(busy[place * 10]);
+      for (let round = 0; round < 2; round++) {
+        const found = source.events();
+        assert.ok(found.includes(busy[place * 10]) && found.length >= 1000);
+        assert.ok(found.every((event, at) => event.position === found[0].position + at));
+        await source.loadOlder();
+      }
+    });
+  }
 });

@@ -97,6 +97,28 @@ class DiagramInBrowserTest {
     }
 
     @Test
+    void aViewOfEarlierEventsStaysWithThemWhenTheOldestAreDropped() {
+        var moved = open("", Look.LIGHT).evaluate("""
+                async () => {
+                  const main = document.querySelector('script[type=module]').src;
+                  const [{DiagramView}, {History}, {Layout}] = await Promise.all(
+                    ['view', 'history', 'layout'].map((name) => import(new URL(`diagram-${name}.js`, main))));
+                  const events = Array.from({length: 300}, (_, at) => ({
+                    id: `a:${at}`, topic: 't', type: 'x', position: at, publishedAt: '2027-01-01T00:00:00Z',
+                    stamp: {process: 'a', lamport: at, vector: {a: at}}}));
+                  const view = Object.assign(new DiagramView('', () => {}), {width: 800, height: 400});
+                  const place = () => view.transform.applyX(64 * view.layout.history.numbers.get('a:100'));
+                  view.show(new Layout(new History(events.slice(0, 250))));
+                  view.choose(100, {isRevealed: true});
+                  const before = place();
+                  view.show(new Layout(new History(events.slice(50))));
+                  return Math.abs(Math.round(place() - before));
+                }""");
+
+        assertThat(moved).isEqualTo(0);
+    }
+
+    @Test
     void aPatternIsFoundAndSteppedThrough() {
         var page = open("", Look.LIGHT);
         var find = page.getByLabel("Find events");

@@ -1,6 +1,5 @@
 // Compares two stretches of a history, such as the events of two orders. Pure: no page, no requests.
 
-import {History} from './diagram-history.js';
 import {role} from './diagram-layout.js';
 import {search} from './diagram-search.js';
 
@@ -13,8 +12,7 @@ import {search} from './diagram-search.js';
 export function stretch(history, text) {
   const [, from, to] = text.match(/^\s*(\S*)\s*\.\.\s*(\S*)\s*$/) ?? [];
   if (from === undefined) {
-    const found = new Set(search(history, text, {most: Infinity}).flat());
-    return new History(history.events.filter((_, event) => found.has(event)));
+    return history.part(search(history, text, {most: Infinity}).flat());
   }
   const isTime = `${from}${to}`.includes(':');
   const place = (event) => (isTime ? new Date(event.publishedAt).toLocaleTimeString('en-GB') : event.position);
@@ -23,8 +21,8 @@ export function stretch(history, text) {
   if (Number.isNaN(least) || Number.isNaN(most)) {
     throw new Error('Write two positions, such as 2310..2400, or two times, such as 10:52:00..10:53:00');
   }
-  return new History(history.events.filter((event) =>
-    place(event) >= least && (to === '' || place(event) <= most)));
+  return history.part(history.events.flatMap((event, number) =>
+    (place(event) >= least && (to === '' || place(event) <= most) ? [number] : [])));
 }
 
 /**

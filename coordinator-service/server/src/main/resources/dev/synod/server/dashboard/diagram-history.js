@@ -42,15 +42,20 @@ class EventSet {
  * its session: it happened after what the session did before, and after the release of the same lock.
  */
 export class History {
-  /** @param {object[]} events as in the REST API, in any order; the same event twice counts once */
-  constructor(events) {
+  /**
+   * @param {object[]} events as in the REST API, in any order; the same event twice counts once
+   * @param {History} whole the history that these events are a part of, if any
+   */
+  constructor(events, whole) {
+    this.whole = whole ?? this;
     this.events = [...new Map(events.map((event) => [event.id, event])).values()].sort(inOrderOfLog);
     this.lines = this.events.map(line);
     this.numbers = new Map(this.events.map((event, number) => [event.id, number]));
     this.pasts = [];
+    this.reached = []; // the part of each past to which arrows lead back
     this.causes = [];
     this.effects = this.events.map(() => []);
-    const known = new Known(this);
+    const known = whole ? new KnownInWhole(this) : new Known(this);
     for (let event = 0; event < this.events.length; event++) {
       this.#place(event, known);
       known.add(event);
@@ -59,6 +64,11 @@ export class History {
 
   get size() {
     return this.events.length;
+  }
+
+  /** Returns the history of the events with these numbers. It keeps an order that came by way of the others. */
+  part(events) {
+    return new History(events.map((event) => this.events[event]), this.whole);
   }
 
   /** Whether an event is a change of the cluster, such as `lock.granted`. */
@@ -85,9 +95,12 @@ export class History {
   /** Finds an event's past, and its direct causes: those between which and the event no other lies. */
   #place(event, known) {
     const past = new EventSet(this.size);
+    const reached = new EventSet(this.size);
     const direct = [];
     for (const cause of known.before(event)) {
-      if (!past.has(cause)) {
+      if (!reached.has(cause)) {
+        reached.addAll(this.reached[cause]);
+        reached.add(cause);
         past.addAll(this.pasts[cause]);
         past.add(cause);
         direct.push(cause);
@@ -97,6 +110,7 @@ export class History {
     // A stamp counts the changes of the cluster up to the newest that is known. What those knew is not handed on.
     known.changesBefore(event).forEach((change) => past.add(change));
     this.pasts.push(past);
+    this.reached.push(reached);
     this.causes.push(direct);
   }
 }
@@ -184,6 +198,31 @@ class Known {
       const others = earlier.filter((loss) => !this.history.isBefore(loss, event));
       this.losses.set(`${topic} ${key}`, [...others, event]);
     }
+  }
+}
+
+/** As Known, for a part of a history: it asks the whole. */
+class KnownInWhole {
+  constructor({events, whole}) {
+    this.whole = whole;
+    this.numbers = events.map(({id}) => whole.numbers.get(id));
+    this.earlier = [];
+  }
+
+  before(event) {
+    return this.#among(this.whole.reached[this.numbers[event]]).reverse();
+  }
+
+  changesBefore(event) {
+    return this.#among(this.whole.pasts[this.numbers[event]]);
+  }
+
+  add(event) {
+    this.earlier.push(event);
+  }
+
+  #among(ofWhole) {
+    return this.earlier.filter((other) => ofWhole.has(this.numbers[other]));
   }
 }
 

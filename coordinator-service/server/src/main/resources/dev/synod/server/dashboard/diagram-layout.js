@@ -21,7 +21,7 @@ export class Layout {
     this.rows = history.lines.map((process) => rows.get(process));
     this.arrows = arrows(history);
     this.spans = spans(this);
-    this.spanEnds = new Set(this.spans.map(({to}) => to));
+    this.spanEnds = new Set(this.spans.map(({end}) => end));
     this.#connect();
   }
 
@@ -142,22 +142,28 @@ const ENDED = {
   'run.abandoned': 'job',
 };
 
-/** From when to when a session held a lock, led an election or ran a job. `to` is null if it still does. */
-function spans({history, rows}) {
+/**
+ * From when to when a session held a lock, led an election or ran a job. `to` is null if it still does. If the `end` is
+ * not drawn, `to` is the last event before it that is.
+ */
+function spans({history: {whole, numbers}, rows}) {
   const found = [];
   const open = new Map();
   const colours = new Map();
-  history.events.forEach(({type, key, data}, event) => {
-    const kind = history.isChange(event) ? OWNED[type] ?? ENDED[type] : undefined;
+  let last;
+  whole.events.forEach(({id, type, key, data}, inWhole) => {
+    const event = numbers.get(id);
+    last = event ?? last;
+    const kind = whole.isChange(inWhole) ? OWNED[type] ?? ENDED[type] : undefined;
     if (kind) {
-      const owner = `${kind} ${key} ${data.session}`;
-      if (OWNED[type]) {
+      const owner = `${kind} ${key} ${data.session} ${data.hold ?? data.firing}`;
+      if (OWNED[type] && event !== undefined) {
         colours.set(`${kind} ${key}`, colours.get(`${kind} ${key}`) ?? colours.size);
         const span = {kind, name: key, row: rows[event], from: event, to: null, colour: colours.get(`${kind} ${key}`)};
         open.set(owner, span);
         found.push(span);
-      } else if (open.has(owner)) {
-        open.get(owner).to = event;
+      } else if (ENDED[type] && open.has(owner)) {
+        Object.assign(open.get(owner), {to: last, end: event});
         open.delete(owner);
       }
     }

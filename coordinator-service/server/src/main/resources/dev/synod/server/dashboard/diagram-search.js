@@ -52,34 +52,56 @@ export function search(history, text, {sameKey = false, most = MOST_MATCHES} = {
     return [];
   }
   const texts = history.events.map((event, number) => searchable(event, history.lines[number]));
-  const candidates = steps.map((step) => matching(history, texts, step.words));
-  let matches = candidates[0].map((event) => [event]);
-  for (let i = 1; i < steps.length; i++) {
-    matches = extend(history, matches, candidates[i], {...steps[i], sameKey, most});
-  }
-  return matches.slice(0, most);
-}
-
-function extend(history, matches, candidates, {relation, isMissing, sameKey, most}) {
+  const pattern = new Pattern(history, sameKey, steps.map((step) =>
+    ({...step, candidates: matching(history, texts, step.words), followers: new Map()})));
   const found = [];
-  for (const match of matches) {
-    const last = match.at(-1);
-    const fits = (event) => event !== last
-      && (!sameKey || history.events[event].key === history.events[last].key)
-      && history.relation(last, event) === (relation === '->' ? 'before' : 'concurrent');
-    const next = candidates.filter(fits);
-    if (isMissing) {
-      if (next.length === 0) {
-        found.push(match);
-      }
-    } else {
-      found.push(...(relation === '->' ? nearest(history, next) : next).map((event) => [...match, event]));
-    }
-    if (found.length >= most) {
+  for (const match of pattern.matches([])) {
+    if (found.push(match) >= most) {
       break;
     }
   }
   return found;
+}
+
+/** The steps of a search. It remembers what follows an event, so that it enters no dead end twice. */
+class Pattern {
+  constructor(history, sameKey, steps) {
+    Object.assign(this, {history, sameKey, steps});
+    this.length = steps.filter(({isMissing}) => !isMissing).length;
+  }
+
+  /** Yields the matches that begin with these events. */
+  * matches(begun) {
+    if (begun.length === this.length) {
+      yield begun;
+      return;
+    }
+    const next = begun.length === 0 ? this.steps[0].candidates : this.#followers(begun.length, begun.at(-1));
+    for (const event of next) {
+      if (this.#goesOn(begun.length + 1, event)) {
+        yield* this.matches([...begun, event]);
+      }
+    }
+  }
+
+  /** Whether this step and all later ones are met after an event. */
+  #goesOn(step, last) {
+    return step === this.steps.length || (this.#followers(step, last).length === 0) === this.steps[step].isMissing;
+  }
+
+  /** Returns the events that meet a step after an event, and with which the pattern goes on. */
+  #followers(step, last) {
+    const {history} = this;
+    const {relation, candidates, followers} = this.steps[step];
+    if (!followers.has(last)) {
+      const fitting = candidates.filter((event) =>
+        (!this.sameKey || history.events[event].key === history.events[last].key)
+          && history.relation(last, event) === (relation === '->' ? 'before' : 'concurrent'));
+      followers.set(last, (relation === '->' ? nearest(history, fitting) : fitting)
+        .filter((event) => this.#goesOn(step + 1, event)));
+    }
+    return followers.get(last);
+  }
 }
 
 /** Leaves out events that happened after another one in the list: that one is the nearer match. */

@@ -12,7 +12,8 @@ export class TopicEvents {
     this.api = api;
     this.wanted = AT_ONCE;
     this.center = null;
-    // All events of a topic from the position `completeFrom` on are loaded.
+    // All events of a topic between the positions `completeFrom` and `completeUntil` are loaded.
+    this.completeUntil = Infinity;
     this.topics = topics.map((topic) => ({topic, events: [], next: 0, completeFrom: 0, firstKept: 1}));
   }
 
@@ -27,18 +28,22 @@ export class TopicEvents {
   /** Loads the events around an older one, and those of other topics from the same time. Does not follow these. */
   async loadAround(event) {
     this.center = event;
-    const own = this.topics.find(({topic}) => topic === event.topic);
-    await this.#load(own, Math.max(0, event.sequence - 1 - AT_ONCE / 2));
-    own.completeFrom = own.events[0].position;
-    const {publishedAt: from} = own.events[0];
-    await Promise.all(this.topics.filter((each) => each !== own).map(async (each) => {
-      const query = new URLSearchParams({from, limit: 1, consistency: 'local'});
-      const [first] = (await this.api.get(`${path(each.topic)}?${query}`)).events;
-      if (first) {
-        await this.#load(each, first.sequence - 1);
+    await Promise.all(this.topics.map(async (each) => {
+      const isOwn = each.topic === event.topic;
+      const middle = isOwn ? event.sequence : await this.#sequenceAt(each.topic, event.publishedAt);
+      await this.#load(each, Math.max(0, middle - 1 - AT_ONCE / 2));
+      each.completeFrom = this.#hasOlder(each) ? Math.min(event.position, each.events[0].position) : 0;
+      if (each.events.length >= AT_ONCE) {
+        this.completeUntil = Math.min(this.completeUntil, Math.max(event.position, each.events.at(-1).position));
       }
-      each.completeFrom = own.completeFrom;
     }));
+  }
+
+  /** Returns the sequence of a topic's first event from this time on, or else that of its next event. */
+  async #sequenceAt(topic, from) {
+    const query = new URLSearchParams({from, limit: 1, consistency: 'local'});
+    const [first] = (await this.api.get(`${path(topic)}?${query}`)).events;
+    return first?.sequence ?? await this.#lastSequence(topic) + 1;
   }
 
   /** Loads older events. */
@@ -54,11 +59,11 @@ export class TopicEvents {
     }));
   }
 
-  /** Returns the loaded events of all topics, in the order of the log, from where on none is missing. */
+  /** Returns the loaded events of all topics, in the order of the log, as far as none is missing. */
   events() {
     const from = Math.max(0, ...this.topics.map(({completeFrom}) => completeFrom));
     const all = this.topics.flatMap(({events}) => events)
-      .filter(({position}) => position >= from)
+      .filter(({position}) => position >= from && position <= this.completeUntil)
       .sort((one, other) => one.position - other.position);
     if (this.center === null) {
       return all.slice(-this.wanted);

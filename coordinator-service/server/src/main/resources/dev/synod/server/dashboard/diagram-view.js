@@ -74,10 +74,11 @@ export class DiagramView {
     cancelAnimationFrame(this.frame);
   }
 
-  /** Shows a layout. A view that shows the newest events follows them. */
+  /** Shows a layout. A view that shows the newest events follows them. Any other stays with its events. */
   show(layout) {
     const isFirst = this.layout === null;
     const follows = !isFirst && this.#columnAt(this.width) >= this.layout.width - 1;
+    const moved = isFirst || !this.width ? 0 : this.#movedIn(layout);
     this.layout = layout;
     this.state = {...this.state, chosen: null, relations: null, hovered: null, matches: new Set()};
     if (this.width) {
@@ -86,9 +87,18 @@ export class DiagramView {
         this.fit(READABLE);
       } else if (follows) {
         this.#moveTo(layout.width);
+      } else {
+        this.#pan(-moved * STEP * this.transform.k, 0);
       }
     }
     this.#draw();
+  }
+
+  /** Returns by how many columns the event in the middle of the view lies further right in another layout. */
+  #movedIn({history, columns}) {
+    const before = this.layout.firstFrom(this.#columnAt(this.width / 2));
+    const after = history.numbers.get(this.layout.history.events[before]?.id);
+    return after === undefined ? 0 : columns[after] - this.layout.columns[before];
   }
 
   /** Chooses an event by its number, or none with null. */

@@ -254,8 +254,7 @@ class DiagramPage {
     } catch (mistake) {
       this.found.textContent = mistake.message;
     }
-    const drawn = isOnly && matches.length > 0
-      ? new History(matches.flat().map((event) => this.all.events[event])) : this.all;
+    const drawn = isOnly && matches.length > 0 ? this.all.part(matches.flat()) : this.all;
     if (drawn !== this.history) {
       this.#draw(drawn);
     }
