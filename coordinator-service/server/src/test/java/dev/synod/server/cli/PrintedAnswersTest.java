@@ -74,6 +74,14 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void anUnknownFormatIsRefusedBeforeAnythingIsAsked() {
+        var refused = instance.run("upgrade", "--finish", "--output", "xml");
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(instance.requests()).isEmpty();
+    }
+
+    @Test
     void aLockWithoutAHolderIsShownWithItsLockDelay() {
         var delay = "Nobody gets it for another 20 seconds: its lock delay is running.";
         instance.answers("GET /v1/locks/", "{\"holders\":[],\"waiting\":[]}")

@@ -123,7 +123,6 @@ public final class BenchCommand implements Callable<Integer> {
         check(lasts.isPositive() && lasts.compareTo(LONGEST) <= 0, "--for must be more than 0s and at most 1h");
         check(!warmUp.isNegative() && warmUp.compareTo(LONGEST) <= 0, "--warm-up must be at most 1h");
         check(plot.map(BenchCommand::isWritable).orElse(true), "--plot must be a file in a folder that you may write");
-        output.check();
         var wanted = wanted();
         var instances = cluster.instances();
         return StopSignal.interrupts(() -> run(wanted, instances));

@@ -16,11 +16,6 @@ abstract class PrintingCommand extends InstanceCommand {
         output.print(json, text);
     }
 
-    /** Refuses an unknown format, before a verb changes something. */
-    final void checkOutput() {
-        output.check();
-    }
-
     final boolean isJson() {
         return output.isJson();
     }

@@ -36,7 +36,6 @@ public final class UpgradeCommand extends PrintingCommand {
     public Integer call() throws IOException {
         var instance = instance();
         if (finish) {
-            checkOutput();
             var done = instance.post("/v1/cluster/upgrade", Map.of(), WITHIN).orRefuse().json();
             print(done, () -> finished(done));
             return 0;

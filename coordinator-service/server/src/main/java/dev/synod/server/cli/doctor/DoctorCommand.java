@@ -53,7 +53,6 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        output.check();
         var instances = cluster.instances();
         var before = instances.stream().map(instance -> Metrics.of(instance, metricsPort)).toList();
         if (before.stream().anyMatch(metrics -> metrics.isPresent())) {

@@ -15,27 +15,27 @@ public final class OutputOptions {
     private static final String JSON = "json";
     private static final List<String> FORMATS = List.of("table", JSON);
 
+    private boolean isJson;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec verb = CommandSpec.create();
+
+    /** The parser calls this, so an unknown format is refused before a verb changes something. */
     @Option(
             names = "--output",
             paramLabel = "FORMAT",
             defaultValue = "table",
             completionCandidates = Formats.class,
             description = "table or json (default ${DEFAULT-VALUE})")
-    private String format = "table";
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec verb = CommandSpec.create();
-
-    /** Refuses an unknown format. A verb calls this before it begins its work. */
-    public void check() {
+    void format(String format) {
         if (!FORMATS.contains(format)) {
             throw new ParameterException(verb.commandLine(), "--output must be table or json");
         }
+        isJson = format.equals(JSON);
     }
 
     public boolean isJson() {
-        check();
-        return format.equals(JSON);
+        return isJson;
     }
 
     /** Prints the JSON, or the text for people. */
