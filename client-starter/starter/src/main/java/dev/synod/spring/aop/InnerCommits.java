@@ -1,10 +1,10 @@
 package dev.synod.spring.aop;
 
+import dev.synod.spring.transaction.SubscriptionLocal;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -15,8 +15,7 @@ import reactor.util.context.ContextView;
  */
 final class InnerCommits {
 
-    /** Those of the subscription that begins in the current thread. RxJava's types pass no context on. */
-    private static final ThreadLocal<@Nullable InnerCommits> SUBSCRIBING = new ThreadLocal<>();
+    private static final SubscriptionLocal<InnerCommits> OUTER = new SubscriptionLocal<>(InnerCommits.class);
 
     private final Optional<InnerCommits> outer;
     private final Queue<CompletableFuture<?>> pending = new ConcurrentLinkedQueue<>();
@@ -28,18 +27,12 @@ final class InnerCommits {
 
     /** Those of the subscription around the one that begins now. */
     static Optional<InnerCommits> around(ContextView context) {
-        return Optional.ofNullable(context.getOrDefault(InnerCommits.class, SUBSCRIBING.get()));
+        return OUTER.around(context);
     }
 
     /** Subscribes to the work. Events that its subscriber begins meanwhile cannot be told apart, and count too. */
     void during(Runnable subscribing) {
-        var before = SUBSCRIBING.get();
-        SUBSCRIBING.set(this);
-        try {
-            subscribing.run();
-        } finally {
-            SUBSCRIBING.set(before);
-        }
+        OUTER.during(this, subscribing);
     }
 
     /** Completes when the transactions that are about to commit now have ended. */

@@ -2,7 +2,6 @@ package dev.synod.spring.transaction;
 
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 /**
@@ -14,31 +13,16 @@ import reactor.util.context.ContextView;
  */
 public record CallerTransaction(boolean isPending, CompletableFuture<Status> end, CommitQueue commit) {
 
-    /** That of the subscription for which the current thread works. RxJava's types pass no context on. */
-    private static final ThreadLocal<@Nullable CallerTransaction> OUTER = new ThreadLocal<>();
+    private static final SubscriptionLocal<CallerTransaction> OUTER = new SubscriptionLocal<>(CallerTransaction.class);
 
     /** That of the current thread, or else that of the subscription around this one. */
     public static CallerTransaction of(ContextView context) {
-        if (TransactionEnd.isPending()) {
-            return ofThread();
-        }
-        var outer = context.getOrDefault(CallerTransaction.class, OUTER.get());
-        return outer == null ? ofThread() : outer;
+        return TransactionEnd.isPending() ? ofThread() : OUTER.around(context).orElseGet(CallerTransaction::ofThread);
     }
 
     /** Runs a part of a subscription that belongs to this transaction. */
     public void during(Runnable part) {
-        var before = OUTER.get();
-        OUTER.set(this);
-        try {
-            part.run();
-        } finally {
-            if (before == null) {
-                OUTER.remove();
-            } else {
-                OUTER.set(before);
-            }
-        }
+        OUTER.during(this, part);
     }
 
     private static CallerTransaction ofThread() {
