@@ -37,6 +37,23 @@ public record WaitGraph(List<Wait> waits) {
     public record Wait(SessionId session, LockName lock, HoldName hold, List<SessionId> waitsFor) {}
 
     /**
+     * Leaves out each wait of a session that holds the same lock, or waits for it already. That is usually another
+     * thread, and the first one goes on without it. But it would close a cycle with everyone before it in the queue.
+     */
+    public WaitGraph withoutRepeats() {
+        var present = new TreeMap<String, Set<SessionId>>();
+        var first = new ArrayList<Wait>();
+        for (Wait wait : waits) {
+            // The first wait of a lock names all holders that exclude it.
+            var ofLock = present.computeIfAbsent(wait.lock().text(), lock -> new TreeSet<>(wait.waitsFor()));
+            if (ofLock.add(wait.session())) {
+                first.add(wait);
+            }
+        }
+        return new WaitGraph(List.copyOf(first));
+    }
+
+    /**
      * Returns the deadlocks. In each, every session waits for the next, and the last for the first, which has the
      * smallest id. The result has at most a hundred cycles, but if it has fewer, each deadlocked session is in one of
      * them.

@@ -84,6 +84,15 @@ class ElectionExplanationTest {
     }
 
     @Test
+    void anOperatorRemovedTheLeader() {
+        people.stand("reports", a, 0);
+        people.stand("reports", b, 0);
+        people.endAsOperator(a);
+
+        assertThat(codes(people.whyElection("reports"))).contains("leader-removed").doesNotContain("handed-over");
+    }
+
+    @Test
     void anOperatorHandedTheLeadOver() {
         people.stand("reports", a, 0);
         people.stand("reports", b, 0);

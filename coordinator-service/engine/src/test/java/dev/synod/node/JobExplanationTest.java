@@ -131,6 +131,14 @@ class JobExplanationTest {
     }
 
     @Test
+    void itRanBeforeTheJobWasDeleted() {
+        people.finish(people.claim("invoices", firing, a), "succeeded", "812 rows");
+        people.done(people.runs().delete("invoices", people.request()));
+
+        assertThat(codes(people.whyJob("invoices", Optional.of(firing)))).containsExactly("no-longer-stored");
+    }
+
+    @Test
     void itIsNotDueOrOlderThanAllThatIsStored() {
         people.finish(people.claim("invoices", firing, a), "succeeded", "812 rows");
 

@@ -198,6 +198,14 @@ class LockExplanationTest {
     }
 
     @Test
+    void anOperatorEndedTheSessionOfItsHolder() {
+        people.ask("ledger", a, "exclusive");
+        people.endAsOperator(a);
+
+        assertThat(reason(people.whyLock("ledger"), "broken").text()).startsWith("anna took the lock from " + a);
+    }
+
+    @Test
     void theClusterHasNoMajority() {
         people.ask("ledger", a, "exclusive");
         var president = people.table().president();
@@ -207,7 +215,7 @@ class LockExplanationTest {
         var why = people.done(people.explanations(president).lock("ledger", ReadAccess.ALL, people.request()));
 
         assertThat(codes(why)).startsWith("no-quorum", "held");
-        assertThat(why.answer()).startsWith("The cluster has no president now");
+        assertThat(why.answer()).startsWith("This instance hears no president");
     }
 
     @Test

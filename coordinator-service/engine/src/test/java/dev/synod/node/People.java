@@ -15,6 +15,8 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemList;
 import dev.synod.api.Run;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.name.SessionId;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.ElectionService;
@@ -118,6 +120,13 @@ final class People {
         return done(locks().acquire(lock, "of-" + process(session), body, request).await());
     }
 
+    /** As a second thread of the session does. */
+    void askAgain(String lock, String session) {
+        var body = new HoldRequest(
+                Optional.of(session), NONE, NONE, NONE, Optional.empty(), NONE, NONE, Optional.of(true));
+        done(locks().acquire(lock, "second-of-" + process(session), body, request).await());
+    }
+
     void askForAll(String session, String... names) {
         var shares = Stream.of(names)
                 .map(lock -> new MultiHoldRequest.Share(Optional.of(lock), NONE, Optional.empty()))
@@ -150,6 +159,12 @@ final class People {
 
     ExplanationService explanations(Node node) {
         return new ExplanationService(new NodeClient(node), this::now);
+    }
+
+    void endAsOperator(String session) {
+        var closing = new Command.CloseSession(SessionId.parse(session));
+        var forced = new Command.ByCaller("anna", NONE, Optional.of(closing.session()), closing);
+        table.wait(table.president().submit(forced, Duration.ofSeconds(1)));
     }
 
     Explanation whyLock(String lock) {

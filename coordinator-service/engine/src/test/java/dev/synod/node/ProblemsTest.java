@@ -80,6 +80,25 @@ class ProblemsTest {
         assertThat(problems.getFirst().severity()).isEqualTo(Severity.error);
     }
 
+    /** Threads of one process share its session. */
+    @Test
+    void threadsOfTwoSessionsThatTakeTurnsAtOneLockAreNoProblem() {
+        List.of(a, b).forEach(session -> people.ask("ledger", session, "exclusive"));
+        List.of(a, b).forEach(session -> people.askAgain("ledger", session));
+
+        assertThat(problems()).isEmpty();
+        assertThat(People.codes(people.whyLock("ledger"))).doesNotContain("circle-of-waits", "holder-waits");
+    }
+
+    @Test
+    void aBusyLockHidesNoCircleOfTheSameSessions() {
+        List.of(a, b).forEach(session -> people.ask("archive", session, "exclusive"));
+        people.askAgain("archive", a);
+        List.of(b, a).forEach(session -> people.ask("ledger", session, "exclusive"));
+
+        assertThat(problems()).singleElement().satisfies(circle -> assertThat(circle.text()).contains("ledger"));
+    }
+
     @Test
     void aSessionEndsSoonWithWhatItHolds() {
         for (var process : List.of("idle", "dying")) {

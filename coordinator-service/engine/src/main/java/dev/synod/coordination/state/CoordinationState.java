@@ -62,6 +62,8 @@ public final class CoordinationState {
     private final ProcessTable processes;
     private final SessionViews views;
     private final Remnants remnants;
+    private final NamedSessions named;
+    private final TablesCodec codec;
     private Position applied = Position.ZERO;
     /** The wall-clock time of the last decree that had one. */
     private Instant wall = Instant.ofEpochSecond(0);
@@ -82,6 +84,8 @@ public final class CoordinationState {
         publishing = new EventPublisher(quotas.events(), sessions, processes);
         views = new SessionViews(locks);
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
+        named = new NamedSessions(sessions, locks, elections, runs);
+        codec = new TablesCodec(sessions, locks, elections, runs, publishing);
     }
 
     /** Applies a command by the newest rules. */
@@ -179,7 +183,7 @@ public final class CoordinationState {
             }
             case Command.WithContext(CausalContext told, Command known) -> decideKnowing(told, known, transition);
             case Command.WithSession asked ->
-                named().apply(asked, transition, opening -> decide(opening, transition));
+                named.apply(asked, transition, opening -> decide(opening, transition));
             case Command.NoteAdminRequest(var request) -> ClusterEvents.adminRequest(request, transition);
             case Command.Forced forced -> {
                 transition.force(forced.by(), forced.reason());
@@ -190,12 +194,12 @@ public final class CoordinationState {
     }
 
     private Supplier<Outcome> decideFor(Command.ByCaller asked, Transition transition) {
-        Optional<Outcome> refusal = named().refusal(asked);
+        Optional<Outcome> refusal = named.refusal(asked);
         if (refusal.isPresent()) {
             return refusal::get;
         }
         transition.sentBy(asked.caller());
-        if (named().isForced(asked)) {
+        if (named.isForced(asked)) {
             transition.force(asked.caller(), asked.reason());
         }
         return decide(asked.command(), transition);
@@ -206,17 +210,13 @@ public final class CoordinationState {
         if (objection.isPresent()) {
             return () -> new Outcome.InvalidContext(objection.get());
         }
-        if (command instanceof Command.ByCaller asked && named().refusal(asked).isPresent()) {
+        if (command instanceof Command.ByCaller asked && named.refusal(asked).isPresent()) {
             return decide(asked, transition); // the session of another caller learns nothing
         }
         CausalContext learned = processes.learned(told);
-        named().by(command).ifPresent(session -> sessions.hear(session, learned));
+        named.by(command).ifPresent(session -> sessions.hear(session, learned));
         transition.hear(learned);
         return decide(command, transition);
-    }
-
-    private NamedSessions named() {
-        return new NamedSessions(sessions, locks, elections, runs);
     }
 
     private Supplier<Outcome> end(SessionId id, EndReason reason, Transition transition) {
@@ -341,6 +341,10 @@ public final class CoordinationState {
         return runs.find(job, firing);
     }
 
+    public boolean mayHaveForgottenRun(JobName job, Instant firing) {
+        return runs.mayHaveForgotten(job, firing);
+    }
+
     /** Returns the stored runs of a job for firings before {@code before}, newest firing first. */
     public List<RunView> runs(JobName job, Optional<Instant> before, int limit) {
         return runs.before(job, before, limit);
@@ -460,14 +464,10 @@ public final class CoordinationState {
 
     /** As {@link #write}, into {@code out}, which it returns. */
     public Writer writeTo(Writer out) {
-        out.tag(codec().version());
+        out.tag(codec.version());
         quotas.write(out.number(applied.number()).number(memory().limit()));
-        codec().write(out, wall);
+        codec.write(out, wall);
         return out;
-    }
-
-    private TablesCodec codec() {
-        return new TablesCodec(sessions, locks, elections, runs, publishing);
     }
 
     /**
@@ -486,7 +486,7 @@ public final class CoordinationState {
         state.sessions.meter().limit(limit);
         state.sessions.meter().count(counting);
         state.applied = applied;
-        state.wall = state.codec().read(in, version);
+        state.wall = state.codec.read(in, version);
         in.end();
         try {
             state.check();

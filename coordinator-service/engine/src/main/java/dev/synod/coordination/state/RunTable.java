@@ -160,12 +160,15 @@ final class RunTable {
         };
     }
 
+    /** Returns whether a firing that has no stored run may have had one. */
+    boolean mayHaveForgotten(JobName job, Instant firing) {
+        return find(job).map(entry -> entry.mayHaveForgotten(firing))
+                .orElseGet(() -> former.of(job.text()).filter(newest -> !firing.isAfter(newest)).isPresent());
+    }
+
     private Outcome create(ClaimRun asked, Transition transition) {
         Optional<JobEntry> job = find(asked.job());
-        boolean mayHaveRun = job.map(entry -> entry.mayHaveForgotten(asked.firing()))
-                .orElseGet(() -> former.of(asked.job().text()).filter(newest -> !asked.firing().isAfter(newest))
-                        .isPresent());
-        if (mayHaveRun) {
+        if (mayHaveForgotten(asked.job(), asked.firing())) {
             return new Outcome.AlreadyClaimed(Optional.empty());
         }
         var refusal = refusal(asked).or(() -> job.isEmpty() ? admit(asked, transition.at()) : Optional.empty());

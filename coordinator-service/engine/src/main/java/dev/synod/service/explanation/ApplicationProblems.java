@@ -70,7 +70,7 @@ public final class ApplicationProblems {
                         "circle-of-waits",
                         Severity.error,
                         "Sessions wait for each other, and none can go on: " + chain.describe(circle) + ".",
-                        Optional.of("Take one of the locks away: " + Remedies.breakLock(lock)),
+                        Optional.of("If this lasts, take one of the locks away: " + Remedies.breakLock(lock)),
                         chain.viewer().about(Subject.Kind.lock, lock.text())));
     }
 

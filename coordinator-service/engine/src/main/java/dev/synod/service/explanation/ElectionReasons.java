@@ -74,7 +74,7 @@ public final class ElectionReasons {
 
     private void explainChange(CandidateView leader) {
         var transferred = event("leader.elected").flatMap(ClusterNews::forcedBy);
-        if (transferred.isPresent()) {
+        if (transferred.isPresent() && event("candidate.withdrawn").isEmpty()) {
             add("handed-over", transferred.get() + " handed the lead over to " + leader.candidate() + ".");
             return;
         }

@@ -22,7 +22,7 @@ public final class InstanceReasons {
         reasons.addAll(explained.reasons());
         var before = hasPresident(node)
                 ? "This instance is behind, so this may be old: "
-                : "The cluster has no president now, so nothing can change. Before that: ";
+                : "This instance hears no president, so this may be old: ";
         return new Explanation(explained.kind(), explained.name(), before + explained.answer(), reasons);
     }
 
@@ -40,7 +40,7 @@ public final class InstanceReasons {
                         "no-quorum",
                         "Node " + node.self() + " hears no president. Without a majority of the voters, nobody gets a"
                                 + " lock, no leader changes, and no job begins.",
-                        Optional.of("Find the nodes that are missing, and start them: synod status"),
+                        Optional.of("Ask another instance, or find and start the missing nodes: synod status"),
                         about);
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  *
  * @param firing the firing that the question is about; empty for the newest run
  * @param run the run of that firing; empty if nobody has claimed it, or if it is no longer stored
+ * @param mayBeForgotten whether the firing may have had a run that is no longer stored
  * @param runs the newest runs, newest firing first
  */
 public record JobFacts(
@@ -21,6 +22,7 @@ public record JobFacts(
         Optional<PauseView> pause,
         Optional<Instant> firing,
         Optional<RunView> run,
+        boolean mayBeForgotten,
         List<RunView> runs,
         ClusterNews news) {
 
@@ -34,6 +36,8 @@ public record JobFacts(
                 .filter(job -> job.name().equals(name))
                 .findFirst()
                 .flatMap(JobView::pause);
-        return new JobFacts(name, pause, firing, run, runs, ClusterNews.of(state, "synod.runs", name.text()));
+        boolean mayBeForgotten = firing.filter(due -> state.mayHaveForgottenRun(name, due)).isPresent();
+        var news = ClusterNews.of(state, "synod.runs", name.text());
+        return new JobFacts(name, pause, firing, run, mayBeForgotten, runs, news);
     }
 }

@@ -149,8 +149,8 @@ public final class JobReasons {
 
     private String explainMissing() {
         if (facts.firing().isEmpty()) {
-            add("never-claimed", "No process has ever asked to run this job.", CHECK_APPLICATION);
-            return "Nobody has run it yet.";
+            add("never-claimed", "No process has asked to run this job, or it was deleted since.", CHECK_APPLICATION);
+            return "It has no stored run.";
         }
         var due = facts.firing().get();
         if (due.isAfter(viewer.now())) {
@@ -166,6 +166,10 @@ public final class JobReasons {
         if (oldest.filter(due::isBefore).isPresent()) {
             add("no-longer-stored", "The oldest stored run is for " + viewer.at(oldest.get()) + ". It may have run.");
             return "Nobody can say any more: the run would be older than all that are stored.";
+        }
+        if (facts.mayBeForgotten()) {
+            add("no-longer-stored", "The runs of that time were deleted or replaced. It may have run.");
+            return "Nobody can say any more: the runs of that time are no longer stored.";
         }
         return explainUnclaimed(due);
     }

@@ -103,11 +103,12 @@ public final class LockReasons {
     /** A hold of several locks keeps its place in the queue of a free lock until it can have all of them. */
     private String reserved() {
         var first = lock.waiting().getFirst();
-        var links = new WaitChain(facts.waits(), viewer).from(first.session());
+        var chain = new WaitChain(facts.waits(), viewer);
+        var links = chain.from(first.session());
         add(
                 "waits-for-other-locks",
                 session(first) + " asked for several locks at once and gets them together. Another one is not free"
-                        + (links.isEmpty() ? "." : ": " + new WaitChain(facts.waits(), viewer).describe(links) + "."),
+                        + (links.isEmpty() ? "." : ": " + chain.describe(links) + "."),
                 "Find out why the other lock is not free.",
                 links.isEmpty()
                         ? viewer.about(first.session())
@@ -250,7 +251,7 @@ public final class LockReasons {
         reasons.addFirst(new Reason(
                 "circle-of-waits",
                 chain.describe(links) + ". None of them can go on by itself.",
-                Optional.of("Take one of the locks away: " + Remedies.breakLock(mayRead ? last : name)
+                Optional.of("If this lasts, take one of the locks away: " + Remedies.breakLock(mayRead ? last : name)
                         + ". To prevent it, take several locks with one request (PUT /v1/holds/{hold}), or always in"
                         + " the same order."),
                 viewer.about(Subject.Kind.lock, last.text())));
@@ -277,7 +278,7 @@ public final class LockReasons {
         facts.news().newest(ENDS).ifPresent(end -> holdOf(end).ifPresent(hold -> {
             var who = session(hold);
             var when = viewer.at(end.publishedAt());
-            switch (end.type()) {
+            switch (ClusterNews.forcedBy(end).isPresent() ? "lock.broken" : end.type()) {
                 case "lock.broken" -> add(
                         "broken",
                         ClusterNews.forcedBy(end).orElse("An operator") + " took the lock from " + who + " at " + when

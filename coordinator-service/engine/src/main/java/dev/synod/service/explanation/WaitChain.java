@@ -15,6 +15,10 @@ record WaitChain(WaitGraph waits, Viewer viewer) {
     /** So many waits are described; the rest is left out. */
     private static final int MOST = 6;
 
+    WaitChain {
+        waits = waits.withoutRepeats();
+    }
+
     /** A session that waits for a lock, and one of those that it waits for. */
     record Link(SessionId waiter, LockName lock, SessionId waitsFor) {}
 
