@@ -11,7 +11,6 @@ import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.Position;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -24,7 +23,7 @@ final class ElectionEntry {
     private static final int MANY = 64;
 
     private final ElectionName name;
-    private final Map<CandidateName, CandidateEntry> candidates = new LinkedHashMap<>(4);
+    private Map<CandidateName, CandidateEntry> candidates = Map.of();
     private final NavigableSet<CandidateEntry> succession = new TreeSet<>(CandidateEntry.SUCCESSION);
     private Optional<CandidateName> leader = Optional.empty();
     /** The position of the last change of leadership. While there is a leader, it is also the leader's term. */
@@ -79,14 +78,15 @@ final class ElectionEntry {
 
     void put(CandidateEntry candidate) {
         remove(candidate.key().candidate());
-        candidates.put(candidate.key().candidate(), candidate);
+        candidates = SmallMaps.with(candidates, candidate.key().candidate(), candidate);
         succession.add(candidate);
     }
 
     void remove(CandidateName candidate) {
         view = Optional.empty();
-        CandidateEntry removed = candidates.remove(candidate);
+        CandidateEntry removed = candidates.get(candidate);
         if (removed != null) {
+            candidates = SmallMaps.without(candidates, candidate);
             succession.remove(removed);
         }
     }

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +33,7 @@ final class LockEntry {
 
     private final LockName name;
     private final int mostHolders;
-    /** Sorted by fencing token. Most locks have one holder, which needs no hash table. */
+    /** Sorted by fencing token. */
     private Map<HoldName, LockPlace.Holder> holders = Map.of();
 
     private final LockQueue queue = new LockQueue();
@@ -156,28 +155,14 @@ final class LockEntry {
     }
 
     private void put(LockPlace.Holder holder) {
-        HoldName hold = holder.entry().key().hold();
-        if (holders.isEmpty() || (holders.size() == 1 && holders.containsKey(hold))) {
-            holders = Map.of(hold, holder);
-            return;
-        }
-        if (holders.size() == 1) {
-            holders = new LinkedHashMap<>(holders);
-        }
-        holders.put(hold, holder);
+        holders = SmallMaps.with(holders, holder.entry().key().hold(), holder);
     }
 
     void remove(HoldName hold) {
-        if (!holders.containsKey(hold)) {
-            queue.remove(hold);
-        } else if (holders.size() == 1) {
-            holders = Map.of();
+        if (holders.containsKey(hold)) {
+            holders = SmallMaps.without(holders, hold);
         } else {
-            holders.remove(hold);
-            if (holders.size() == 1) {
-                LockPlace.Holder last = first();
-                holders = Map.of(last.entry().key().hold(), last);
-            }
+            queue.remove(hold);
         }
     }
 

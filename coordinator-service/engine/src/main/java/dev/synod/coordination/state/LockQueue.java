@@ -20,6 +20,7 @@ import java.util.Optional;
 final class LockQueue {
 
     private static final int[] NO_TICKETS = {};
+    private static final int LEAST_TICKETS = 8;
 
     /** Few locks are waited for, so the map is created for the first hold that waits. */
     private Map<HoldName, Placed> waiters = Map.of();
@@ -50,9 +51,6 @@ final class LockQueue {
 
     /** Adds a hold at the end. */
     void add(Waiter waiter) {
-        if (waiters.isEmpty()) {
-            waiters = new LinkedHashMap<>(4);
-        }
         if (nextTicket == counts.length) {
             renumber();
         }
@@ -79,16 +77,20 @@ final class LockQueue {
             waiters = Map.of();
             counts = NO_TICKETS;
             nextTicket = 0;
+        } else if (counts.length > LEAST_TICKETS && waiters.size() < counts.length / 4) {
+            renumber(); // the state counts waiting holds, not the places that they once had
         }
     }
 
     /** Gives the remaining holds new tickets from zero, and makes room for as many again. */
     private void renumber() {
-        counts = new int[Math.max(8, 2 * waiters.size())];
+        counts = new int[Math.max(LEAST_TICKETS, 2 * waiters.size())];
         nextTicket = 0;
-        waiters.replaceAll((hold, placed) -> {
+        var before = waiters;
+        waiters = LinkedHashMap.newLinkedHashMap(before.size() + 1);
+        before.forEach((hold, placed) -> {
             count(nextTicket, 1);
-            return new Placed(placed.waiter(), nextTicket++);
+            waiters.put(hold, new Placed(placed.waiter(), nextTicket++));
         });
     }
 

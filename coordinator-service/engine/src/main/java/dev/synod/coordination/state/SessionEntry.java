@@ -26,8 +26,8 @@ final class SessionEntry {
     private final StateMeter meter;
     private final SessionPurpose purpose;
     private final Optional<String> caller;
-    private Set<HoldKey> holds = Set.of();
-    private Set<CandidateKey> candidacies = Set.of();
+    private Map<HoldKey, Boolean> holds = Map.of();
+    private Map<CandidateKey, Boolean> candidacies = Map.of();
     private final ReleasedHoldIds releasedHolds;
     private final AnsweredKeys keys;
     private boolean hasEnded;
@@ -149,27 +149,27 @@ final class SessionEntry {
 
     /** Returns the holds, waiting ones included. */
     Set<HoldKey> holds() {
-        return Collections.unmodifiableSet(holds);
+        return Collections.unmodifiableSet(holds.keySet());
     }
 
     void add(HoldKey hold) {
-        holds = SmallSets.with(holds, hold);
+        holds = SmallMaps.with(holds, hold, true);
     }
 
     void remove(HoldKey hold) {
-        holds = SmallSets.without(holds, hold);
+        holds = SmallMaps.without(holds, hold);
     }
 
     Set<CandidateKey> candidacies() {
-        return Collections.unmodifiableSet(candidacies);
+        return Collections.unmodifiableSet(candidacies.keySet());
     }
 
     void add(CandidateKey candidacy) {
-        candidacies = SmallSets.with(candidacies, candidacy);
+        candidacies = SmallMaps.with(candidacies, candidacy, true);
     }
 
     void remove(CandidateKey candidacy) {
-        candidacies = SmallSets.without(candidacies, candidacy);
+        candidacies = SmallMaps.without(candidacies, candidacy);
     }
 
     boolean isOwnOf(HoldKey hold) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,7 +63,7 @@ final class HeapMeasurement {
         kinds.put("lock with a context that others have too", (all, i) -> {
             all.sayKnowing(i, Ask.of("invoices-2026-" + i, "first").command());
             all.say(Ask.of("invoices-2026-" + i, "next").queued().command());
-            all.say(new Command.Release(new LockName("invoices-2026-" + i), new HoldName("first"), Optional.empty()));
+            all.release("invoices-2026-" + i, "first");
         });
         kinds.put("lock with a session of its own", (all, i) ->
                 all.say(Ask.of("invoices-2026-" + i, "worker-1").command()));
@@ -88,6 +89,18 @@ final class HeapMeasurement {
         kinds.put("event of a publisher that knows a hundred others", HeapMeasurement::publishKnowing);
         kinds.put("topic", (all, i) -> all.publish(new TopicName("topic-" + i), i, "{}"));
         kinds.put("topic that was longer", HeapMeasurement::publishAndTrim);
+        kinds.put("lock whose queue was longer", (all, i) -> crowd(i,
+                name -> say(Ask.of("l" + i, name).in(session(i)).queued().command()), name -> release("l" + i, name)));
+        kinds.put("lock that had more holders", (all, i) -> crowd(i,
+                name -> say(Ask.of("l" + i, name).in(session(i)).shared().command()), name -> release("l" + i, name)));
+        kinds.put("election that had more candidates", (all, i) -> all.crowd(i,
+                name -> all.enter("e" + i, name, i),
+                name -> all.say(new Command.Withdraw(new ElectionName("e" + i), new CandidateName(name)))));
+        kinds.put("session that had more locks", (all, i) -> {
+            var session = all.open("billing-" + i % 100, Map.of(), Optional.empty());
+            all.crowd(i, name -> say(Ask.of(name + "-" + i, "h").in(session).command()),
+                    name -> release(name + "-" + i, "h"));
+        });
     }
 
     public static void main(String[] arguments) {
@@ -206,6 +219,18 @@ final class HeapMeasurement {
         var draft = new EventDraft(
                 "order.placed", Optional.of("order-" + number), EventContent.Json.of(data), List.of());
         return new Command.Publish(session(number), topic, List.of(draft), Optional.empty());
+    }
+
+    /** For each tenth number, many come, and all but three go again. */
+    private void crowd(int number, Consumer<String> come, Consumer<String> go) {
+        if (number % 10 == 0) {
+            IntStream.range(0, 400).forEach(i -> come.accept("c" + i));
+            IntStream.range(3, 400).forEach(i -> go.accept("c" + i));
+        }
+    }
+
+    private void release(String lock, String hold) {
+        say(new Command.Release(new LockName(lock), new HoldName(hold), Optional.empty()));
     }
 
     private void publishAndTrim(int number) {
