@@ -382,6 +382,8 @@ final class ClusterMaintenance {
     Optional<Message> onConsensus(NodeId from, Message message, long now) {
         if (message instanceof Message.Chosen chosen) {
             sync.onDecrees(from, chosen.first(), now);
+        } else if (message instanceof Message.Heartbeat beat) {
+            sync.onHeartbeat(beat.chosenThrough());
         } else if (message instanceof Message.Remembered) {
             sync.onVoter(from, now);
         } else if (message instanceof Message.CatchUp && observers.isSendingTo(from)) {

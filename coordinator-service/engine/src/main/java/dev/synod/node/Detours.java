@@ -69,11 +69,19 @@ final class Detours implements Transport {
         news.presidency().ifPresent(ballot -> {
             if (isVoter) {
                 president = Optional.of(new HeardElsewhere(ballot, now - news.age()));
-            }
-            if (isVoter || leavesUnanswered(ballot.node(), now)) {
                 use(ballot.node(), from, now);
+            } else if (leavesUnanswered(ballot.node(), now)) {
+                tryOtherWay(ballot.node(), from, now);
             }
         });
+    }
+
+    /** Takes a detour, or leaves one: the president may not hear the voter that it leads through. */
+    private void tryOtherWay(NodeId to, NodeId through, long now) {
+        unanswered.remove(to);
+        if (detours.remove(to) == null) {
+            use(to, through, now);
+        }
     }
 
     private boolean leavesUnanswered(NodeId president, long now) {
@@ -92,8 +100,11 @@ final class Detours implements Transport {
 
     /** Notes a message for this node. It came from {@code lastHop}, which is its origin if it came directly. */
     void onMessage(NodeId origin, NodeId lastHop, PeerMessage message, long now) {
-        if (Relayed.isAnswer(message) && hasSearch(origin)) {
-            search.orElseThrow().onAnswer(message, lastHop, connected, now);
+        if (Relayed.isAnswer(message)) {
+            unanswered.remove(origin);
+            if (hasSearch(origin)) {
+                search.orElseThrow().onAnswer(message, lastHop, connected, now);
+            }
         }
     }
 
@@ -195,13 +206,13 @@ final class Detours implements Transport {
                 return;
             }
         }
+        if (Relayed.isRequest(message)) {
+            unanswered.putIfAbsent(to, lastHeartbeat);
+        }
         Detour detour = detours.get(to);
         if (detour != null && connected.contains(detour.through()) && Relayed.isPossible(message)) {
             direct.send(detour.through(), new Relayed(self, to, message));
         } else {
-            if (Relayed.isRequest(message)) {
-                unanswered.putIfAbsent(to, lastHeartbeat);
-            }
             direct.send(to, message);
         }
     }

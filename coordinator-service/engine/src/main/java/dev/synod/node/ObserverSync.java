@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Keeps a node without a vote up to date. It learns from one other node, its source. A voter that hears no president
- * for a long time does the same, because the cluster may have continued without it.
+ * for a long time does the same, because the cluster may have continued without it. So does a voter with
+ * a {@link StalledLedger}.
  *
  * <p>Also tells the transport which connections to keep: a voter to all members, any other node to its source and the
  * president. A president that was removed keeps all until it has handed over.
@@ -44,6 +45,7 @@ final class ObserverSync {
     private final Predicate<NodeId> hears;
     private final long heartbeat;
     private final SourceMonitor monitor;
+    private final StalledLedger ledger = new StalledLedger();
     private final Map<NodeId, String> addresses = new TreeMap<>();
     private SortedMap<NodeId, String> connected = new TreeMap<>();
     private SortedMap<NodeId, String> knownMembers = new TreeMap<>();
@@ -88,12 +90,13 @@ final class ObserverSync {
 
     void heartbeatDue(long now) {
         monitor.heartbeatDue();
+        ledger.heartbeatDue(consensus.chosenThrough());
         if (!needsSource()) {
             source = Optional.empty();
             silent.clear();
             toldAt = consensus.isVoter() ? toldAt : now;
         } else {
-            if (source.isEmpty() || now - toldAt > HEARTBEATS_TO_GIVE_UP * heartbeat) {
+            if (source.filter(this::canRelay).isEmpty() || now - toldAt > HEARTBEATS_TO_GIVE_UP * heartbeat) {
                 choose(now);
             } else if (isLate(source.get()) && !isMember() && monitor.tryChange()) {
                 choose(president(), now); // it redirects to a voter that is alive
@@ -108,6 +111,11 @@ final class ObserverSync {
         connect();
     }
 
+    /** A voter needs its source for a detour, and a removed node passes no requests on. */
+    private boolean canRelay(NodeId node) {
+        return !consensus.isVoter() || !consensus.configuration().removed().contains(node);
+    }
+
     private boolean isLate(NodeId node) {
         return (monitor.isSilent() && !hears.test(node))
                 || (monitor.isBehind() && president().filter(hears).isPresent());
@@ -117,11 +125,21 @@ final class ObserverSync {
         monitor.onReadPosition(through);
     }
 
+    void onHeartbeat(Slot announced) {
+        ledger.onAnnounced(announced);
+    }
+
+    private void noteAnswer(NodeId from) {
+        if (president().equals(Optional.of(from))) {
+            ledger.onAnswer();
+        }
+    }
+
     private boolean needsSource() {
         if (consensus.isPresiding() || !consensus.votingRight().canLearn()) {
             return false;
         }
-        return !consensus.isVoter() || !consensus.isConnected(HEARTBEATS_ALONE * heartbeat);
+        return !consensus.isVoter() || ledger.isStalled() || !consensus.isConnected(HEARTBEATS_ALONE * heartbeat);
     }
 
     private void choose(long now) {
@@ -233,6 +251,7 @@ final class ObserverSync {
         toldAt = now;
         cutOff = Optional.empty();
         isAnswered = true;
+        noteAnswer(from);
         monitor.onNews(news.announced());
         silent.clear();
         redirects = 0;
@@ -265,6 +284,7 @@ final class ObserverSync {
      * president: only that can slow down clients until a snapshot has arrived.
      */
     void onDownload(NodeId from, long now) {
+        noteAnswer(from);
         if (needsSource()) {
             source = source.isPresent() && source.equals(president()) ? source : Optional.of(from);
             monitor.reset();
