@@ -385,6 +385,16 @@ describe('the events of topics', () => {
     assert.deepEqual(found, shown.slice(2500 - place, 2500 - place + found.length));
   });
 
+  it('go on after an older event if another topic has ended before, and topics cannot be listed', async () => {
+    const ended = events.filter(({topic, position}) => topic === 'orders' ? position > 7000 : position < 7000)
+      .map((event) => (event.topic === 'orders' ? event : {...event, topic: 'synod.locks'}));
+    const counts = {orders: 0, 'synod.locks': 0};
+    const numbered = ended.map((event) => ({...event, sequence: ++counts[event.topic]}));
+    const source = new TopicEvents(fakeApi(numbered, {mayList: false}), topics);
+    await source.loadAround(numbered.at(-100));
+    assert.equal(source.events().at(-1), numbered.at(-1));
+  });
+
   for (const place of [5, 2000, 2995]) {
     it(`have no gap around the event ${place} of a topic beside a busier one`, async () => {
       const busy = Array.from({length: 30_000}, (_, position) => ({

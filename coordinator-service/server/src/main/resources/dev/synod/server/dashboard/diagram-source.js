@@ -31,6 +31,9 @@ export class TopicEvents {
     await Promise.all(this.topics.map(async (each) => {
       const isOwn = each.topic === event.topic;
       const middle = isOwn ? event.sequence : await this.#sequenceAt(each.topic, event.publishedAt);
+      if (middle === 0) {
+        return; // it has no later event, and where its earlier ones end is not known
+      }
       await this.#load(each, Math.max(0, middle - 1 - AT_ONCE / 2));
       each.completeFrom = this.#hasOlder(each) ? Math.min(event.position, each.events[0].position) : 0;
       if (each.events.length >= AT_ONCE) {
@@ -39,11 +42,11 @@ export class TopicEvents {
     }));
   }
 
-  /** Returns the sequence of a topic's first event from this time on, or else that of its next event. */
+  /** Returns the sequence of a topic's first event from this time on, or else that of its last one, or 0. */
   async #sequenceAt(topic, from) {
     const query = new URLSearchParams({from, limit: 1, consistency: 'local'});
     const [first] = (await this.api.get(`${path(topic)}?${query}`)).events;
-    return first?.sequence ?? await this.#lastSequence(topic) + 1;
+    return first?.sequence ?? this.#lastSequence(topic);
   }
 
   /** Loads older events. */
