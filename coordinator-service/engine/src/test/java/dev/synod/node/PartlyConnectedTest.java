@@ -8,6 +8,7 @@ import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One link stays broken while an operator does something ordinary. Each node must serve its clients again soon. */
@@ -19,6 +20,11 @@ class PartlyConnectedTest {
     private Table table;
     private NodeId president;
 
+    @BeforeEach
+    void startThree() {
+        start(3);
+    }
+
     private void start(int voters) {
         table = new Table(voters);
         table.openSession();
@@ -27,7 +33,6 @@ class PartlyConnectedTest {
 
     @Test
     void anObserverLeavesADetourThroughAVoterThatThePresidentDoesNotHear() {
-        start(3);
         table.start(new NodeId(10));
         writeFor(2);
         var observer = table.node(10);
@@ -50,7 +55,6 @@ class PartlyConnectedTest {
     /** It sends no requests before it has the opening of the presidency, so it does not look for a route either. */
     @Test
     void aVoterGetsWhatItMissedOfAPresidentThatDoesNotHearIt() {
-        start(3);
         var unheard = table.others(table.president()).getFirst();
         var next = id(table.others(table.president()).getLast());
         table.cutOneWay(id(unheard), next);

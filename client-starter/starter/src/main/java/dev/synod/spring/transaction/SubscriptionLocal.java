@@ -11,6 +11,8 @@ import reactor.util.context.ContextView;
 public final class SubscriptionLocal<T> {
 
     private final Class<T> key;
+
+    @SuppressWarnings("ThreadLocalUsage") // each instance of this class is in a static field
     private final ThreadLocal<@Nullable T> ofThread = new ThreadLocal<>();
 
     public SubscriptionLocal(Class<T> key) {
