@@ -37,7 +37,8 @@ final class Detours implements Transport {
     /** A president that another voter hears counts for so many patience times after its last news. */
     private static final long PATIENCES_OF_NEWS = 4;
 
-    private record Detour(NodeId through, long until) {}
+    /** @param isInDoubt whether requests on it went unanswered, so that they take the direct way too */
+    private record Detour(NodeId through, long until, boolean isInDoubt) {}
 
     private record HeardElsewhere(Ballot presidency, long at) {}
 
@@ -76,11 +77,14 @@ final class Detours implements Transport {
         });
     }
 
-    /** Takes a detour, or leaves one: the president may not hear the voter that it leads through. */
+    /**
+     * Takes a detour. If it has one, it uses both ways: the president may not hear the voter that the detour leads
+     * through, or the answers may only be late.
+     */
     private void tryOtherWay(NodeId to, NodeId through, long now) {
         unanswered.remove(to);
-        if (detours.remove(to) == null) {
-            use(to, through, now);
+        if (!through.equals(to)) {
+            detours.put(to, new Detour(through, now + PATIENCES * patience, detours.containsKey(to)));
         }
     }
 
@@ -132,7 +136,7 @@ final class Detours implements Transport {
     /** Sends what is for {@code to} through another node from now on, until {@code to} is heard directly. */
     private void use(NodeId to, NodeId through, long now) {
         if (!through.equals(to)) {
-            detours.put(to, new Detour(through, now + PATIENCES * patience));
+            detours.put(to, new Detour(through, now + PATIENCES * patience, false));
         }
     }
 
@@ -212,9 +216,11 @@ final class Detours implements Transport {
         Detour detour = detours.get(to);
         if (detour != null && connected.contains(detour.through()) && Relayed.isPossible(message)) {
             direct.send(detour.through(), new Relayed(self, to, message));
-        } else {
-            direct.send(to, message);
+            if (!detour.isInDoubt()) {
+                return;
+            }
         }
+        direct.send(to, message);
     }
 
     @Override

@@ -6,9 +6,11 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.PeerMessage.Relayed;
+import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +56,21 @@ class CutOffObserverTest {
         table.advance(Duration.ofSeconds(1));
 
         assertThat(events()).isEqualTo(2);
+    }
+
+    /** A command counts as answered when the observer has applied it, so the detour seems dead for a while. */
+    @Test
+    void itKeepsItsDetourWhileDecreesComeLate() {
+        publish();
+        table.lose(message -> message instanceof PeerMessage.Consensus(Message.Chosen late));
+        var first = observer().submit(new Command.BreakLock(new LockName("a")), Duration.ofSeconds(10));
+        table.advance(Duration.ofMillis(1_200));
+
+        var read = observer().read(state -> 1, WITHIN);
+        table.lose(message -> false);
+        table.advance(Duration.ofMillis(350));
+
+        assertThat(List.of(first, read)).allMatch(answer -> answer.getNow(null) instanceof Answer.Done);
     }
 
     @Test
