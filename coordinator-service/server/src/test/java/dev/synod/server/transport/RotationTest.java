@@ -66,18 +66,22 @@ final class RotationTest {
         assertThat(log.lines(Level.WARN, "")).isEmpty();
     }
 
-    /** Two renewals, of the caller's and the called, each open a new connection. */
+    /**
+     * A renewal opens both connections again. The next step waits for both: a handshake that has begun with an old
+     * certificate is rightly refused if its authority is removed meanwhile.
+     */
     private void sendUntilReopened(TcpTransport from, Runnable renewal) {
-        int opened = opened();
+        int forth = opened(1, 2);
+        int back = opened(2, 1);
         renewal.run();
-        Loopback.await("another connection", Duration.ofSeconds(30), () -> {
+        Loopback.await("two new connections", Duration.ofSeconds(30), () -> {
             from.send(TWO, number(FIRST + sent++));
-            return opened() > opened;
+            return opened(1, 2) > forth && opened(2, 1) > back;
         });
     }
 
-    private int opened() {
-        return log.lines(Level.INFO, "node=1 peer=2 reached").size();
+    private int opened(int caller, int called) {
+        return log.lines(Level.INFO, "node=" + caller + " peer=" + called + " reached").size();
     }
 
     /** For example, an old secret was restored. All nodes would lose each other at once. */
