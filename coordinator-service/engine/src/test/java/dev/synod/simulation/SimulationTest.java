@@ -54,6 +54,12 @@ class SimulationTest {
         assertUnbroken(run(seed));
     }
 
+    /** In this run, a hold gets a second own session, and the president then expires the first. */
+    @Test
+    void aLateExpiryIsNotTakenForTheEndOfAHoldsNextSession() {
+        assertUnbroken(run(600_473));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {

@@ -119,7 +119,9 @@ final class ModelChecker {
                 hints.put(operation, position.map(at -> 2 * at).orElse(Long.MAX_VALUE));
             }
         }
-        new TreeMap<>(byPosition(unclaimed)).forEach((position, command) -> {
+        var byPresidents = new TreeMap<>(byPosition(unclaimed));
+        byPresidents.keySet().removeAll(lateExpiries());
+        byPresidents.forEach((position, command) -> {
             if (command instanceof Command.LeaveQueue) {
                 marks.reached(Mark.LEFT_QUEUE_BY_PRESIDENT);
             } else if (command instanceof Command.LeaveMany) {
@@ -129,6 +131,24 @@ final class ModelChecker {
             ofPresidents.add(operation);
             hints.put(operation, 2 * position);
         });
+    }
+
+    /**
+     * Where a hold's own session expires that has ended already. The models name such a session after its hold, so they
+     * would end the one that a repeated request has opened since.
+     */
+    private Set<Long> lateExpiries() {
+        Set<Long> positions = new HashSet<>();
+        chronicle.replay(
+                (entry, before) -> {
+                    if (entry.meant().orElse(null) instanceof Command.ExpireSession(SessionId session)
+                            && chronicle.owners().isOwn(session)
+                            && before.session(session).isEmpty()) {
+                        positions.add(entry.position().number());
+                    }
+                },
+                replayed -> {});
+        return positions;
     }
 
     private boolean isChosenAfter(long position, long moment) {
