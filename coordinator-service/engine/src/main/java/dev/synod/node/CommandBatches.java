@@ -68,9 +68,8 @@ final class CommandBatches {
             batch.add(postponed.remove());
         }
         isOwnTurn = !isOwnTurn; // however many commands wait here or come from peers, the others have their turn
-        if (isOwnTurn) {
-            takeOwn(most, admitted, now, batch);
-        }
+        // Expiries wait for no client, at whichever node it is.
+        takeOwn(isOwnTurn ? most : Math.min(most, batch.size() + own.unsentOfPresident()), admitted, now, batch);
         batch.addAll(forwarded.next(most - batch.size(), admitted));
         takeOwn(most, admitted, now, batch);
         if (batch.size() < Math.min(most, MOST_POSTPONED) && mayPostpone(batch)) {

@@ -26,7 +26,7 @@ final class CommandQueue<T> {
     private final NavigableMap<Long, T> small = new TreeMap<>();
     private final NavigableMap<Long, T> large = new TreeMap<>();
     private int smallInARow;
-    private long firstPlace;
+    private long lastUrgentPlace = Long.MIN_VALUE;
     private long lastPlace;
 
     /**
@@ -40,10 +40,10 @@ final class CommandQueue<T> {
         return lastPlace;
     }
 
-    /** Adds a command before all others, and returns its place. */
-    long addFirst(T command, int size) {
-        put(--firstPlace, command, size);
-        return firstPlace;
+    /** Adds a command after the other urgent ones and before the rest, and returns its place. */
+    long addUrgent(T command, int size) {
+        put(++lastUrgentPlace, command, size);
+        return lastUrgentPlace;
     }
 
     private void put(long place, T command, int size) {
@@ -58,6 +58,11 @@ final class CommandQueue<T> {
 
     int size() {
         return small.size() + large.size();
+    }
+
+    /** How many urgent commands wait. */
+    int urgent() {
+        return small.headMap(0L).size() + large.headMap(0L).size();
     }
 
     /** Whether a command waits that may be proposed. */

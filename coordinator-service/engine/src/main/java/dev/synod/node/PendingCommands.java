@@ -184,7 +184,7 @@ final class PendingCommands {
         bytes += size;
         // What ends by itself must not wait until all clients are served.
         request.place = request.validity == Validity.IN_THIS_PRESIDENCY
-                ? unsent.addFirst(request, size)
+                ? unsent.addUrgent(request, size)
                 : unsent.add(request, size);
     }
 
@@ -209,6 +209,11 @@ final class PendingCommands {
     /** Whether a command is not sent yet and may be proposed. */
     boolean hasUnsent(Admitted admitted) {
         return unsent.has(admitted);
+    }
+
+    /** How many commands of the president itself are not sent yet. {@link #takeUnsent} returns them first. */
+    int unsentOfPresident() {
+        return unsent.urgent();
     }
 
     /**

@@ -34,7 +34,7 @@ class CommandQueueTest {
         queue.add("two", MessageLimits.SMALL);
         queue.add("three", MessageLimits.SMALL);
         queue.add("four", LARGE);
-        queue.addFirst("zero", LARGE);
+        queue.addUrgent("zero", LARGE);
 
         assertThat(queue.next(Admitted.NONE)).isEmpty();
         assertThat(queue.next(Admitted.SMALL)).contains("two");
@@ -45,6 +45,17 @@ class CommandQueueTest {
         assertThat(queue.next(Admitted.SMALL)).isEmpty();
         assertThat(queue.next(Admitted.ALL)).contains("four");
         assertThat(queue.has(Admitted.ALL)).isFalse();
+    }
+
+    @Test
+    void urgentCommandsGoFirstInTheOrderInWhichTheyCame() {
+        queue.add("a client's", 1);
+        queue.addUrgent("an old expiry", 1);
+        queue.addUrgent("a new expiry", 1);
+
+        assertThat(queue.urgent()).isEqualTo(2);
+        assertThat(Stream.generate(() -> queue.next(Admitted.ALL).orElseThrow()).limit(3))
+                .containsExactly("an old expiry", "a new expiry", "a client's");
     }
 
     @Test

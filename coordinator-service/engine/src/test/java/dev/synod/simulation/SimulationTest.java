@@ -60,6 +60,12 @@ class SimulationTest {
         assertUnbroken(run(600_473));
     }
 
+    /** In this run, four decrees are chosen a second while six sessions expire and clients write at other nodes. */
+    @Test
+    void expiriesWaitNeitherForLaterOnesNorForClients() {
+        assertUnbroken(run(2_047_204_487));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {
