@@ -70,7 +70,7 @@ public final class NodeClient {
         var by = request.requester().get();
         Function<Optional<SessionId>, Deferred<Answer<Outcome>>> ask = permitted -> send(
                 new Command.ByCaller(by.name(), by.reason(), permitted, command),
-                request.waiter().limit(within),
+                permitted.isEmpty() ? within : request.waiter().limit(within), // the first decree has used some time
                 outcome -> !(outcome instanceof Outcome.NotOwner) && isShort.test(outcome),
                 request);
         return askWhilePermitted(by, ask, Optional.empty());

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.ProblemType;
+import dev.synod.api.SessionInRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.NodeSettings.Limits;
@@ -16,6 +19,7 @@ import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;
+import dev.synod.service.Requester;
 import dev.synod.service.Result;
 import java.time.Duration;
 import java.util.List;
@@ -142,6 +146,35 @@ class LateGrantTest {
         var late = acquireAtDeafFollower(keepsItsPlace("9s", "11s"), () -> table.advance(Duration.ofSeconds(7)));
 
         assertThat(late).isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void aKnownCallerLeavesTheQueueAlsoWhenItsTimeIsOver() {
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        acquire(president, "a", Optional.empty(), () -> {});
+        var impatient = new TableWaiter(table, () -> {}) {
+            private final long givesUp = nanos() + Duration.ofMillis(800).toNanos();
+
+            @Override
+            public Duration limit(Duration within) {
+                return Duration.ofNanos(Math.clamp(givesUp - nanos(), 0, within.toNanos()));
+            }
+        };
+        var caller = Optional.of(new Requester("shop", Optional.empty(), (session, owner) -> false));
+        Optional<String> none = Optional.empty();
+        var open = new SessionInRequest(Optional.of("p"), Optional.of("10m"), Optional.empty(), Optional.of("key"));
+        var wait = Optional.of("30s");
+        var body = new HoldRequest(
+                none, none, none, none, Optional.empty(), none, wait, Optional.empty(), Optional.of(open));
+
+        var answer = begin(president, "b", body,
+                new RequestContext(CausalContext.EMPTY, none, impatient, RequestContext.TopicAccess.ALL, caller));
+
+        assertThat(answer.await()).isInstanceOfSatisfying(Result.Failed.class, failed ->
+                assertThat(failed.problem().type()).isEqualTo(ProblemType.LOCK_UNAVAILABLE.urn()));
+        assertThat(table.wait(president.read(state -> state.lock(new LockName("ledger")).waiting().size(), WITHIN)))
+                .isInstanceOfSatisfying(Answer.Done.class, waiting -> assertThat(waiting.value()).isEqualTo(0));
     }
 
     /** Asks for the hold {@code b} at a follower that hears nothing until {@code meanwhile} is over. */

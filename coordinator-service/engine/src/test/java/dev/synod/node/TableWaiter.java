@@ -4,7 +4,7 @@ import dev.synod.service.RequestWaiter;
 import java.util.concurrent.CompletableFuture;
 
 /** Waits while the time of a {@link Table} passes. There is always room for one who waits. */
-final class TableWaiter implements RequestWaiter {
+class TableWaiter implements RequestWaiter {
 
     private final Table table;
     private final Runnable meanwhile;
