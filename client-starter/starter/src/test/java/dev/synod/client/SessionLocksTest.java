@@ -10,6 +10,7 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -274,6 +275,16 @@ class SessionLocksTest {
 
         assertThat(client.asked)
                 .containsExactly("acquire in s1 waiting 30s queued", "acquire in s1 waiting 30s");
+    }
+
+    /** A node that has no room for one more wait answers at once, and each request is a decree. */
+    @Test
+    void aLongWaitAsksAtMostOnceASecond() {
+        client.holds.addAll(List.of(() -> ScriptedClient.waiting("s1"), () -> ScriptedClient.held("s1", 42)));
+        long begin = timers.nanos();
+
+        assertThat(locks.tryAcquire("ledger", Duration.ofSeconds(90))).isPresent();
+        assertThat(Duration.ofNanos(timers.nanos() - begin)).hasSeconds(1);
     }
 
     @Test

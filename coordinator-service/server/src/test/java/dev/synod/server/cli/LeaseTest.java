@@ -222,6 +222,16 @@ class LeaseTest {
         assertThat(instance.run("lock", "ledger", "--ttl", "1h", "--", "true").exitCode()).isZero();
     }
 
+    /** A node that has no room for one more wait answers at once, and each request is a decree. */
+    @Test
+    void aWaitThatIsAnsweredEarlyIsNoBusyLoop() {
+        instance.answers("PUT /v1/locks/ledger/holds/", "{\"state\":\"waiting\"}");
+
+        instance.run("lock", "ledger", "--wait", "1s", "--", "true");
+
+        assertThat(instance.requests()).filteredOn(request -> request.startsWith("PUT")).hasSizeBetween(1, 7);
+    }
+
     @Test
     void aCandidateWithALongTtlWaitsNoLongerInOneRequestThanProxiesAllow() {
         leads(() -> 1);
@@ -231,6 +241,19 @@ class LeaseTest {
                 .filteredOn(request -> request.startsWith("GET "))
                 .isNotEmpty()
                 .allMatch(request -> request.matches(".*wait=(30000|0)ms"));
+    }
+
+    @Test
+    void aCandidateStaysAndLeadsAtANodeThatHasNoRoomForWaits() {
+        instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")
+                .answers("POST /v1/sessions/", "{}")
+                .answers("GET /v1/elections/e", "503 {\"type\":\"urn:synod:error:overloaded\"}")
+                .answers("GET /v1/elections/e?afterPosition=0&wait=0ms", "{\"position\":1}")
+                .answers("GET /v1/elections/e?afterPosition=1&wait=0ms", () -> leading(1));
+
+        var run = instance.run("lead", "e", "--ttl", "4s", "--wait", "10s", "--", "true");
+
+        assertThat(run.exitCode()).as(run.said()).isZero();
     }
 
     @Test

@@ -42,7 +42,8 @@ final class Candidacy extends RenewedLease {
         while (true) {
             var left = wait.map(all -> all.minusNanos(System.nanoTime() - start)).orElse(ttl());
             try {
-                var poll = poll(left);
+                // If the node refuses waits, a due renewal leads to a request that does not wait.
+                var poll = poll(shortest(left, untilRenewal()));
                 var now = look(poll, poll.plus(ANSWER));
                 if (renew(ANSWER).isPresent()) {
                     enter(); // its session expired while no instance answered

@@ -31,6 +31,7 @@ final class LockHold extends RenewedLease {
         long start = System.nanoTime();
         while (true) {
             var left = wait.map(all -> all.minusNanos(System.nanoTime() - start)).orElse(ttl());
+            long asked = System.nanoTime();
             try {
                 var hold = ask(left.isNegative() ? Duration.ZERO : left);
                 boolean isHeld = hold.path("state").asString("").equals("held");
@@ -41,9 +42,8 @@ final class LockHold extends RenewedLease {
                 if (!left.isPositive()) {
                     return Optional.empty();
                 }
-                if (isHeld) {
-                    pause(shortest(left, BETWEEN_TRIES));
-                }
+                // A node that has no room for one more wait answers at once.
+                pause(shortest(left, BETWEEN_TRIES).minusNanos(isHeld ? 0 : System.nanoTime() - asked));
             } catch (InterruptedIOException stopped) {
                 throw stopped;
             } catch (IOException unsettled) {
