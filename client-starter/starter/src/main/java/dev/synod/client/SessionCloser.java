@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import dev.synod.api.ProblemType;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -52,7 +53,9 @@ final class SessionCloser {
                 report.run();
             } catch (RuntimeException e) {
                 LOG.debug("the report of a run failed: {}", SessionKeeper.describe(e));
-                if (e instanceof SynodException.Refused refused && refused.isOver()) {
+                if (e instanceof SynodException.Refused refused
+                        && refused.isOver()
+                        && refused.type() != ProblemType.ALREADY_CLAIMED) {
                     warnOfRepeat(over);
                 }
             }

@@ -262,7 +262,7 @@ public final class SessionRuns implements Runs {
         }
 
         private void refuse(SynodException.Refused over) {
-            throw over.type() == ProblemType.STALE_FENCING_TOKEN
+            throw over.type() == ProblemType.STALE_FENCING_TOKEN || over.type() == ProblemType.ALREADY_CLAIMED
                     ? new LeaseLostException(named.job, fencingToken())
                     : over;
         }

@@ -56,6 +56,7 @@ public abstract sealed class SynodException extends RuntimeException {
                         HOLD_RELEASED,
                         NO_SUCH_CANDIDATE,
                         NO_SUCH_RUN,
+                        ALREADY_CLAIMED, // the run has another outcome
                         STALE_FENCING_TOKEN -> true;
                 default -> false;
             };

@@ -326,6 +326,20 @@ class SessionRunsTest {
         assertThat(log).containsOnlyOnce("may run again");
     }
 
+    @Test
+    void aRunThatAnOperatorHasEndedOtherwiseIsLostAndNotReportedAgain() {
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> {
+            throw ScriptedClient.refused(ProblemType.ALREADY_CLAIMED);
+        });
+        var claimed = claim().orElseThrow();
+
+        assertThatThrownBy(claimed::succeeded).isInstanceOf(LeaseLostException.class);
+        timers.advance(Duration.ofSeconds(1));
+
+        assertThat(client.asked).containsExactly("finish succeeded");
+    }
+
     /** For example while the process's token is being replaced. */
     @ParameterizedTest
     @EnumSource(value = ProblemType.class, names = {"UNAUTHENTICATED", "FORBIDDEN", "TOO_MANY_REQUESTS", "INTERNAL"})
