@@ -86,6 +86,7 @@ final class DeliveryRetries {
         LOG.error(
                 "listener {} skipped event {} of {}, {}, after {} failures: it has not been processed",
                 listener.name(), event.sequence(), event.topic(), event.id(), ofEvent, failed);
+        none();
     }
 
     void passed(Event event) {

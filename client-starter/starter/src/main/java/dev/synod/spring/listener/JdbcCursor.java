@@ -182,8 +182,6 @@ final class JdbcCursor implements CausalCursor {
                 TransactionEnd.afterCompletion(end::set);
                 pass(reader, sequence - 1, sequence);
             });
-        } catch (UnexpectedRollbackException | DataIntegrityViolationException refused) {
-            throw new DeliveryException("the listener's transaction could not commit", refused);
         } catch (RuntimeException failed) {
             if (end.get() == Status.COMMITTED) {
                 LOG.error("listener {} has committed event {} of {}, but a step after the commit failed and is not"
@@ -191,7 +189,9 @@ final class JdbcCursor implements CausalCursor {
                         reader.name(), sequence, reader.topic(), failed);
                 throw failed;
             }
-            throw end.get() != null && isOfWork(failed)
+            boolean isRefused =
+                    failed instanceof UnexpectedRollbackException || failed instanceof DataIntegrityViolationException;
+            throw isRefused || (end.get() != null && isOfWork(failed))
                     ? new DeliveryException("the listener's transaction could not commit", failed)
                     : failed;
         }

@@ -162,6 +162,23 @@ abstract class JdbcCursorContract {
     }
 
     @Test
+    void aFailureAfterTheCommitPromisesNoOtherDelivery() {
+        var late = new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                throw new DataIntegrityViolationException("in another transaction");
+            }
+        };
+        cursor.begin(reader(7), 0);
+
+        assertThatThrownBy(() -> cursor.move(
+                        reader(7), 1, () -> TransactionSynchronizationManager.registerSynchronization(late)))
+                .isInstanceOf(DataIntegrityViolationException.class);
+
+        assertThat(cursor.take(reader(7))).hasValue(1);
+    }
+
+    @Test
     void anothersTransactionsAreRefused() {
         var other = new DriverManagerDataSource("jdbc:h2:mem:other");
         var apart = cursor(database, other);
