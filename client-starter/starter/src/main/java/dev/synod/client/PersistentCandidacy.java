@@ -3,6 +3,7 @@ package dev.synod.client;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
+import dev.synod.api.ProblemType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,7 +190,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
                     Optional.empty(),
                     Optional.of(context.value),
                     Optional.empty());
-            hear(mine, context.client.stand(election, mine.candidate, request));
+            stand(mine, request);
             long position = 0;
             boolean stands = true;
             while (stands && isCurrent(mine)) {
@@ -250,9 +251,28 @@ final class PersistentCandidacy implements Elections.Candidacy {
         }
     }
 
-    private void hear(Attempt mine, Candidate answer) {
-        if (answer.state() == Candidate.State.leader) {
-            answer.term().ifPresent(term -> leads(mine, term));
+    /** If all other requests about the election fail, only this one can end the lead. */
+    private void stand(Attempt mine, CandidateRequest request) {
+        try {
+            var answer = context.client.stand(election, mine.candidate, request);
+            if (answer.state() == Candidate.State.leader) {
+                answer.term().ifPresent(term -> leads(mine, term));
+            } else {
+                lose(mine, "another process leads");
+            }
+        } catch (SynodException.Refused refused) {
+            if (refused.type() == ProblemType.FORBIDDEN) {
+                lose(mine, "it has lost its right to stand. Give it back, or withdraw the candidate " + mine.candidate);
+            }
+            throw refused;
+        }
+    }
+
+    private synchronized void lose(Attempt mine, String why) {
+        if (isCurrent(mine) && lead.isPresent()) {
+            lead.get().lose(why);
+            end();
+            heard = Optional.empty();
         }
     }
 

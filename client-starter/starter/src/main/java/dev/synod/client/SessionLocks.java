@@ -261,6 +261,7 @@ public final class SessionLocks implements Locks {
         /** Empty if the lock is not free in time, if the hold has lost its place, or if the session is over. */
         Optional<Held> granted() {
             boolean isQueued = false;
+            boolean hasWaited = false;
             try {
                 while (active.isAlive()) {
                     var left = left(end);
@@ -270,6 +271,7 @@ public final class SessionLocks implements Locks {
                     if (token.isPresent()) {
                         return admitted(token.get());
                     }
+                    hasWaited = true;
                 }
                 return Optional.empty();
             } catch (RuntimeException failed) {
@@ -283,6 +285,11 @@ public final class SessionLocks implements Locks {
                     // The hold may exist now or later, but nobody would release it.
                     release().inBackground();
                     RELEASE_AGAIN.forEach(this::releaseAfter);
+                } else if (isForbidden && hasWaited) {
+                    LOG.warn(
+                            "this process has lost its right to the lock {} while it waited, and cannot leave the"
+                                    + " queue. Give the right back, or release the hold {}: it will block the lock",
+                            wanted.name(), hold);
                 }
                 throw failed;
             }

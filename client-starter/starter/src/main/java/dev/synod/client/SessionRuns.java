@@ -262,9 +262,11 @@ public final class SessionRuns implements Runs {
         }
 
         private void refuse(SynodException.Refused over) {
-            throw over.type() == ProblemType.STALE_FENCING_TOKEN || over.type() == ProblemType.ALREADY_CLAIMED
-                    ? new LeaseLostException(named.job, fencingToken())
-                    : over;
+            throw switch (over.type()) {
+                case STALE_FENCING_TOKEN, ALREADY_CLAIMED, NO_SUCH_RUN ->
+                        new LeaseLostException(named.job, fencingToken());
+                default -> over;
+            };
         }
 
         /** Until Synod has answered, it would grant the run to this session again. */

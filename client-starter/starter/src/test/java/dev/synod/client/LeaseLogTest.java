@@ -1,12 +1,14 @@
 package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.synod.api.Election;
+import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +72,20 @@ class LeaseLogTest {
         timers.advance(Duration.ofSeconds(5));
 
         assertThat(lines).hasSize(2).last().asString().startsWith("no longer leads reports");
+    }
+
+    @Test
+    void aPlaceInAQueueThatThisProcessMayNoLongerLeaveHasOneLine() {
+        client.holds.add(() -> ScriptedClient.waiting("s1"));
+        client.holds.add(() -> {
+            throw ScriptedClient.refused(ProblemType.FORBIDDEN);
+        });
+        var locks = new SessionLocks(client, keeper, timers, timers);
+
+        assertThatThrownBy(() -> locks.tryAcquire("ledger", Duration.ofMinutes(5)))
+                .isInstanceOf(SynodException.Refused.class);
+
+        assertThat(lines).singleElement().asString().contains("has lost its right to the lock ledger while it waited");
     }
 
     @Test

@@ -47,6 +47,12 @@ class ScriptedClient implements SynodClient {
     /** The candidate that stood last. */
     Optional<Candidate> candidate = Optional.empty();
 
+    /** What happens before a request to stand is answered. */
+    Runnable beforeStanding = () -> {};
+
+    /** The last answer about the election. A request to stand agrees with it. */
+    Optional<Election> lastElection = Optional.empty();
+
     /** Whether nobody answers keep-alives. */
     boolean isSilent;
 
@@ -192,14 +198,18 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public Candidate stand(String election, String candidate, CandidateRequest request) {
+        beforeStanding.run();
+        var term = lastElection
+                .filter(last -> last.leader().map(Candidate::candidate).equals(Optional.of(candidate)))
+                .flatMap(Election::term);
         var stood = new Candidate(
                 election,
                 candidate,
                 request.session().orElseThrow(),
                 request.value().orElseThrow(),
                 0,
-                Candidate.State.candidate,
-                Optional.empty(),
+                term.isPresent() ? Candidate.State.leader : Candidate.State.candidate,
+                term,
                 Optional.empty());
         this.candidate = Optional.of(stood);
         asked.add("stand in " + stood.session());
@@ -217,7 +227,8 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public Election election(String election, long position, Duration wait) {
-        return next(elections);
+        lastElection = Optional.of(next(elections));
+        return lastElection.get();
     }
 
     @Override

@@ -93,6 +93,37 @@ class SessionElectionsTest {
         assertThat(told).containsExactly("granted 5", "lost 5");
     }
 
+    /** For example, the process has no right to read the election. */
+    @Test
+    void aLeadEndsAlsoIfOnlyTheRequestToStandIsAnswered() {
+        client.elections.add(() -> mine(5));
+        hear();
+        assertThat(told).containsExactly("granted 5");
+
+        client.lastElection = Optional.of(ledBy(other(), 9));
+        hear();
+
+        assertThat(told).containsExactly("granted 5", "lost 5");
+        assertThat(candidacy.leader()).isEmpty();
+    }
+
+    /** It would never learn that another process leads. */
+    @Test
+    void aProcessDoesNotLeadWhileItHasNoRightToStand() {
+        client.elections.add(() -> mine(5));
+        hear();
+        client.beforeStanding = () -> {
+            throw ScriptedClient.refused(ProblemType.FORBIDDEN);
+        };
+        hear();
+        assertThat(told).containsExactly("granted 5", "lost 5");
+
+        client.beforeStanding = () -> {};
+        hear();
+
+        assertThat(told).containsExactly("granted 5", "lost 5", "granted 5");
+    }
+
     @Test
     void aNewTermOfTheSameLeaderIsAnotherLead() {
         client.elections.add(() -> mine(5));

@@ -370,7 +370,7 @@ class SessionLocksTest {
     @ParameterizedTest
     @EnumSource(value = ProblemType.class, mode = EnumSource.Mode.EXCLUDE, names = {
         "SESSION_EXPIRED", "NO_SUCH_SESSION", "NO_SUCH_HOLD", "HOLD_RELEASED", "NO_SUCH_CANDIDATE", "NO_SUCH_RUN",
-        "STALE_FENCING_TOKEN"
+        "ALREADY_CLAIMED", "STALE_FENCING_TOKEN"
     })
     void aReleaseThatIsRefusedForAnotherReasonIsTriedAgainLessAndLessOften(ProblemType type) {
         client.holds.add(() -> ScriptedClient.held("s1", 42));

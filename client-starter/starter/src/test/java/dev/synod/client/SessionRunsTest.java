@@ -326,11 +326,12 @@ class SessionRunsTest {
         assertThat(log).containsOnlyOnce("may run again");
     }
 
-    @Test
-    void aRunThatAnOperatorHasEndedOtherwiseIsLostAndNotReportedAgain() {
+    @ParameterizedTest
+    @EnumSource(value = ProblemType.class, names = {"ALREADY_CLAIMED", "NO_SUCH_RUN"})
+    void aRunThatAnOperatorHasEndedOrDeletedIsLostAndNotReportedAgain(ProblemType type) {
         client.runs.add(() -> run(Run.State.claimed));
         client.runs.add(() -> {
-            throw ScriptedClient.refused(ProblemType.ALREADY_CLAIMED);
+            throw ScriptedClient.refused(type);
         });
         var claimed = claim().orElseThrow();
 

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores cursors in the cluster. A cursor only moves forward, and only after the work. If the process dies in between,
@@ -17,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * busy publishers would leave the listener behind for good.
  */
 final class ClusterCursor implements CausalCursor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCursor.class);
 
     /** A move that comes later than this after its first event may reach another cluster. */
     private static final Duration RECENT = Duration.ofSeconds(1);
@@ -28,6 +32,9 @@ final class ClusterCursor implements CausalCursor {
 
     /** Events that the reader has handled, but not yet reported to the cluster. It does not handle them again. */
     private final Map<Place, Long> untold = new ConcurrentHashMap<>();
+
+    /** What the cluster had last for each running reader. It deletes a cursor with its topic. */
+    private final Map<Place, Long> stored = new ConcurrentHashMap<>();
 
     /** When the work began for the first event since the last attempt to report. */
     private final Map<Place, Long> batchStarts = new ConcurrentHashMap<>();
@@ -48,19 +55,33 @@ final class ClusterCursor implements CausalCursor {
 
     @Override
     public OptionalLong take(Reader reader) {
-        var done = untold.get(new Place(reader));
+        var place = new Place(reader);
+        var done = untold.get(place);
         if (done != null) {
             requireSameCluster();
             return OptionalLong.of(tell(reader, done));
         }
-        return client.cursor(reader.topic(), reader.name()).stream()
-                .mapToLong(cursor -> cursor.sequence())
-                .findFirst();
+        var found = client.cursor(reader.topic(), reader.name());
+        if (found.isPresent()) {
+            stored.put(place, found.get().sequence());
+            return OptionalLong.of(found.get().sequence());
+        }
+        var last = stored.get(place);
+        if (last == null) {
+            return OptionalLong.empty();
+        }
+        // To begin as a new listener would skip events, or repeat those of the archive.
+        requireSameCluster();
+        long stands = tell(reader, last);
+        LOG.warn(
+                "the cursor of listener {} was deleted, perhaps with its topic {}. The listener goes on after event {}",
+                reader.name(), reader.topic(), stands);
+        return OptionalLong.of(stands);
     }
 
     @Override
     public void begin(Reader reader, long sequence) {
-        client.moveCursor(reader.topic(), reader.name(), sequence);
+        tell(reader, sequence);
     }
 
     @Override
@@ -79,6 +100,7 @@ final class ClusterCursor implements CausalCursor {
     @Override
     public void release(Reader reader) {
         untold.remove(new Place(reader));
+        stored.remove(new Place(reader));
         batchStarts.remove(new Place(reader));
     }
 
@@ -107,6 +129,7 @@ final class ClusterCursor implements CausalCursor {
     private long tell(Reader reader, long sequence) {
         var stands = client.moveCursor(reader.topic(), reader.name(), sequence).sequence();
         untold.remove(new Place(reader));
+        stored.put(new Place(reader), stands);
         return stands;
     }
 }

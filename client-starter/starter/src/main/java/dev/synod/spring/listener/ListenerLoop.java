@@ -40,9 +40,6 @@ final class ListenerLoop {
     /** Written only by the reading thread. */
     private volatile OptionalLong position = OptionalLong.empty();
 
-    /** The position before the last failure. */
-    private OptionalLong reached = OptionalLong.empty();
-
     /** Stays until the cursor is changed: it is still wrong when the topic has grown past it. */
     private @Nullable CursorBeyondTopicException beyondTopic;
 
@@ -96,7 +93,6 @@ final class ListenerLoop {
                 flush();
             });
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
-            reached = position.isPresent() ? position : reached;
             position = OptionalLong.empty();
             flushAfterFailure();
             if (goesOn()) {
@@ -208,24 +204,11 @@ final class ListenerLoop {
             requireInTopic(kept.getAsLong());
             return kept.getAsLong();
         }
-        long first = beginning();
+        long first = listener.from() == From.EARLIEST ? bounds.earliest() : bounds.latest(this::goesOn);
         if (goesOn()) { // else the search for the last event may have ended early
             dependencies.cursor().begin(reader, first);
-            reached.ifPresent(passed -> LOG.warn(
-                    "the cursor of listener {} was deleted at event {} of {}. It goes on after {}",
-                    listener.name(), passed, listener.topic(), first));
         }
         return first;
-    }
-
-    /** A cursor is deleted with its topic. If that is used again, a running listener must get all its new events. */
-    private long beginning() {
-        if (listener.from() == From.LATEST && reached.isEmpty()) {
-            return bounds.latest(this::goesOn);
-        }
-        long earliest = bounds.earliest();
-        boolean isNew = listener.from() == From.EARLIEST || earliest >= reached.orElseThrow();
-        return isNew ? earliest : bounds.latest(this::goesOn);
     }
 
     /** A cursor in a database outlives the topic if the cluster is installed again. */

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dev.synod.api.Problem;
-import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
@@ -14,7 +12,6 @@ import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
 import dev.synod.client.MachineTimers;
-import dev.synod.client.SynodException;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
@@ -22,9 +19,7 @@ import dev.synod.spring.listener.CausalCursor.Reader;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,11 +53,6 @@ class ListenerLoopTest {
     /** Events up to this one are only in an archive that does not answer. */
     private long archived;
 
-    private long last = LAST;
-    private long deleted;
-    private int skipAfter;
-    private int failures = 1;
-
     @Test
     void aReaderThatStopsWhileItLooksForTheLastEventLeavesNoEarlierCursor() throws NoSuchMethodException {
         readUntil(2);
@@ -94,84 +84,49 @@ class ListenerLoopTest {
         assertThat(cursor).hasValue(0);
     }
 
-    /** Its cursor is deleted with the topic. */
-    @Test
-    void aListenerThatBeganAtTheEndMissesNoEventOfATopicThatIsDeletedAndUsedAgain() throws NoSuchMethodException {
-        assertThat(deliveredAfterFailure(LAST)).containsExactly(6L, 6L, 7L, 8L);
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void itBeginsAtTheEndAgainIfOnlyItsCursorIsDeleted(CapturedOutput log) throws NoSuchMethodException {
-        assertThat(deliveredAfterFailure(0)).containsExactly(6L);
-        assertThat(log).contains("the cursor of listener newest was deleted at event 5 of orders. It goes on after 8");
-    }
-
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void aSkippedEventIsNotLoggedAsProcessed(CapturedOutput log) throws NoSuchMethodException {
+        var retries = new DeliveryRetries(listener(), new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 2));
+        var failure = new DeliveryException("as the test says", new IllegalStateException());
+        var event = Topic.event("orders", 6);
         var logger = (Logger) LoggerFactory.getLogger(ListenerLoop.class);
         logger.setLevel(Level.INFO);
-        skipAfter = 2;
-        failures = 2;
         try {
-            assertThat(deliveredAfterFailure(LAST)).containsExactly(6L, 6L, 7L, 8L);
+            retries.next(failure);
+            retries.skipped(event, failure);
+            retries.passed(event);
         } finally {
             logger.setLevel(null);
         }
         assertThat(log).contains("newest skipped event 6").doesNotContain("newest has processed event 6");
     }
 
-    /** During the first wait, the cursor and the events up to this one are deleted. The next of three events fails. */
-    private List<Long> deliveredAfterFailure(long deletedThrough) throws NoSuchMethodException {
-        var delivered = new ArrayList<Long>();
-        var topic = new Topic() {
-            @Override
-            public List<Event> after(String topic, long sequence, Duration wait) {
-                if (!wait.isZero() && last == LAST) {
-                    cursor = OptionalLong.empty();
-                    deleted = deletedThrough;
-                    last += 3;
-                }
-                isLeading &= wait.isZero() || sequence < last;
-                return page(topic, sequence);
-            }
-        };
-        read(topic, (reader, event, call) -> {
-            delivered.add(event.sequence());
-            if (delivered.size() <= failures) {
-                throw new DeliveryException("as the test says", new IllegalStateException());
-            }
-        });
-        return delivered;
+    private Listener listener() throws NoSuchMethodException {
+        var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), JsonMapper.shared());
+        return new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
     }
 
     /** Leads until it has asked for this event, or waits for new ones. */
     private void readUntil(long sequence) throws NoSuchMethodException {
         leadEndsAt = sequence;
-        read(new Topic(), (reader, event, call) -> calls++);
-    }
-
-    private void read(Topic topic, Deliveries deliveries) throws NoSuchMethodException {
         isLeading = true;
-        var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), JsonMapper.shared());
         try (var timers = new MachineTimers()) {
             var dependencies = new ListenerDependencies(
                     election -> {
                         throw new UnsupportedOperationException();
                     },
-                    topic,
+                    new Topic(),
                     timers,
                     new Cursor(),
-                    new RetryPolicy(Duration.ofMillis(1), Duration.ofMillis(1), skipAfter),
-                    deliveries);
-            var listener = new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
-            new ListenerLoop(listener, new Lead(), dependencies).run();
+                    new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0),
+                    (reader, event, call) -> calls++);
+            new ListenerLoop(listener(), new Lead(), dependencies).run();
         }
     }
 
     /** Has one event on each page. */
-    private class Topic implements Events {
+    private final class Topic implements Events {
 
         @Override
         public Event publish(String topic, Publication publication) {
@@ -183,15 +138,7 @@ class ListenerLoopTest {
             long next = sequence + 1;
             assertThat(next).as("an event that needs no archive").isGreaterThan(archived);
             isLeading &= losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
-            return page(topic, sequence);
-        }
-
-        List<Event> page(String topic, long sequence) {
-            if (sequence < deleted) {
-                var type = ProblemType.TRIMMED;
-                throw new SynodException.Refused(type, Problem.of(type, "gone", Map.of("firstSequence", deleted + 1)));
-            }
-            return sequence >= last ? List.of() : List.of(event(topic, sequence + 1));
+            return next > LAST ? List.of() : List.of(event(topic, next));
         }
 
         private static Event event(String topic, long sequence) {
@@ -214,8 +161,8 @@ class ListenerLoopTest {
 
         @Override
         public void move(Reader reader, long sequence, Runnable work) {
-            assertThat(losesLeadInMove || sequence > LAST).isTrue();
-            isLeading &= !losesLeadInMove;
+            assertThat(losesLeadInMove).isTrue();
+            isLeading = false;
             work.run();
             cursor = OptionalLong.of(sequence);
         }
