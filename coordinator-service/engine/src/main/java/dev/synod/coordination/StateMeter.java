@@ -241,10 +241,10 @@ public final class StateMeter {
     private Optional<Outcome> refusal(long bytes, long most, String why) {
         long before = memory().used();
         return before + bytes > most
-                ? Optional.of(new Outcome.QuotaReached("The replicated state uses " + before + " of " + most
-                        + " bytes, and this request needs " + bytes + " more." + why + " Released locks, closed"
-                        + " sessions, withdrawn candidates, resumed jobs, and deleted jobs, topics and cursors free"
-                        + " memory."))
+                ? Optional.of(new Outcome.QuotaReached("The replicated state uses " + before + " bytes. This request"
+                        + " needs " + bytes + " more, and may fill it to " + most + " bytes." + why + " Released locks,"
+                        + " closed sessions, withdrawn candidates, resumed jobs, and deleted jobs, topics and cursors"
+                        + " free memory."))
                 : Optional.empty();
     }
 

@@ -232,7 +232,7 @@ class ProblemsTest {
 
         assertThat(people.problems(followers.getLast(), ReadAccess.ALL)).singleElement().satisfies(problem -> {
             assertThat(problem.code()).isEqualTo("node-silent");
-            assertThat(problem.remedy().orElseThrow()).contains("its disk may be new", "synod doctor --url");
+            assertThat(problem.remedy().orElseThrow()).contains("its disk may be new or full", "synod doctor --url");
         });
     }
 

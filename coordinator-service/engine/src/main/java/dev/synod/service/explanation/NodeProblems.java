@@ -52,8 +52,8 @@ public final class NodeProblems {
 
     /** A voter with a new disk connects only to the node that it learns from. To the others, it seems to be down. */
     private static final String START_OR_ASK_IT = "If it is down, read why in the last lines of its log, and start it"
-            + " with the same data. If it runs, its disk may be new: run synod doctor --url with that node's address,"
-            + " and check the network between the nodes.";
+            + " with the same data. If it runs, its disk may be new or full: run synod doctor --url with that node's"
+            + " address, and check the network between the nodes.";
 
     private static final String IF_DISKS_ARE_LOST = " Do not remove members to get a majority. If half of the voters or"
             + " more have lost their data for good, run synod snapshot at the remaining voter with the highest slot."

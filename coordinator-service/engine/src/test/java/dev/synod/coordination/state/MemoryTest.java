@@ -113,7 +113,8 @@ class MemoryTest {
 
     private static void isFull(Outcome outcome) {
         assertThat(outcome).isInstanceOfSatisfying(Outcome.QuotaReached.class, reached -> assertThat(reached.what())
-                .matches("The replicated state uses \\d+ of \\d+ bytes, and this request needs \\d+ more\\. .*free.*"));
+                .matches("The replicated state uses \\d+ bytes\\. This request needs \\d+ more, and may fill it"
+                        + " to \\d+ bytes\\. .*free.*"));
     }
 
     private void fill() {

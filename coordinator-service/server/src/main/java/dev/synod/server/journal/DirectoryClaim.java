@@ -1,5 +1,6 @@
 package dev.synod.server.journal;
 
+import dev.synod.server.journal.storage.DiskFullException;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import dev.synod.server.journal.storage.Storage;
 import dev.synod.server.journal.storage.Storage.StoredFile;
@@ -50,8 +51,11 @@ record DirectoryClaim(Path path, Storage storage) {
             }
             return done(work, claim.get());
         } catch (IOException unusable) {
-            throw new JournalRefusedException("synod.node.data-dir=" + path + " cannot be written (" + unusable
-                    + "). Let this process write there, or set synod.node.data-dir to another directory", unusable);
+            var remedy = unusable instanceof DiskFullException
+                    ? "Free some space, or enlarge the volume"
+                    : "Let this process write there";
+            throw new JournalRefusedException("synod.node.data-dir=" + path + " cannot be written (" + unusable + "). "
+                    + remedy + ", or set synod.node.data-dir to another directory", unusable);
         }
     }
 

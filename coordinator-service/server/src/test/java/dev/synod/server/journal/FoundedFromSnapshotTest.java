@@ -116,7 +116,8 @@ class FoundedFromSnapshotTest {
             assertThatThrownBy(() -> found(full, IDENTITY))
                     .isInstanceOf(JournalRefusedException.class)
                     .hasMessageContaining("cannot be written")
-                    .hasMessageContaining("no space left");
+                    .hasMessageContaining("no space left")
+                    .hasMessageContaining("Free some space, or enlarge the volume");
             full.disk().limit(Long.MAX_VALUE);
             found(full, IDENTITY);
             assertInherited(full);
