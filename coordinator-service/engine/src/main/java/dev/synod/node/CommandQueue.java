@@ -7,7 +7,8 @@ import java.util.TreeMap;
 
 /**
  * Commands that wait to be proposed. Small ones do not wait for large ones, which could take seconds: after each large
- * one, up to {@link #SMALL_IN_A_ROW} small ones are next. Otherwise they leave in the order in which they came.
+ * one, as many small ones are next as could have its size, but at most {@link #SMALL_IN_A_ROW}. Otherwise they leave in
+ * the order in which they came.
  */
 final class CommandQueue<T> {
 
@@ -23,10 +24,17 @@ final class CommandQueue<T> {
 
     private static final int SMALL_IN_A_ROW = 256;
 
+    private record Large<T>(T command, int size) {}
+
     private final NavigableMap<Long, T> small = new TreeMap<>();
-    private final NavigableMap<Long, T> large = new TreeMap<>();
-    private int smallInARow;
+    private final NavigableMap<Long, Large<T>> large = new TreeMap<>();
+
+    /** How many small commands go before the next large one. */
+    private int smallFirst = SMALL_IN_A_ROW;
+
+    /** The places of urgent commands are negative. */
     private long lastUrgentPlace = Long.MIN_VALUE;
+
     private long lastPlace;
 
     /**
@@ -47,7 +55,11 @@ final class CommandQueue<T> {
     }
 
     private void put(long place, T command, int size) {
-        (size <= MessageLimits.SMALL ? small : large).put(place, command);
+        if (size <= MessageLimits.SMALL) {
+            small.put(place, command);
+        } else {
+            large.put(place, new Large<>(command, size));
+        }
     }
 
     /** Removes the command at this place, if it still waits. */
@@ -81,8 +93,13 @@ final class CommandQueue<T> {
         }
         boolean isSmall = admitted == Admitted.SMALL
                 || large.isEmpty()
-                || (!small.isEmpty() && smallInARow < SMALL_IN_A_ROW);
-        smallInARow = isSmall ? smallInARow + 1 : 0;
-        return Optional.of((isSmall ? small : large).pollFirstEntry().getValue());
+                || (!small.isEmpty() && (smallFirst > 0 || small.firstKey() < 0));
+        if (isSmall) {
+            smallFirst = Math.max(0, smallFirst - 1);
+            return Optional.of(small.pollFirstEntry().getValue());
+        }
+        var next = large.pollFirstEntry().getValue();
+        smallFirst = Math.min(SMALL_IN_A_ROW, next.size() / MessageLimits.SMALL);
+        return Optional.of(next.command());
     }
 }

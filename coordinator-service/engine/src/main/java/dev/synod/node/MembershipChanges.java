@@ -193,7 +193,8 @@ final class MembershipChanges {
             return Optional.of("node " + to.get() + " is not a voter; voters are " + voters);
         }
         if (to.isPresent() && !inTouch.test(to.get())) {
-            return Optional.of("node " + to.get() + " is not reachable. Start it first; if it runs, its log says why");
+            return Optional.of("node " + to.get() + " is not reachable, or does not vote. Start it first; if it runs,"
+                    + " its log says why");
         }
         return consensus.isAlone()
                 ? Optional.of("node " + settings.self() + " is the only voter, so no node can take over")
@@ -222,11 +223,14 @@ final class MembershipChanges {
         return voting;
     }
 
-    /** Whether the node is so close to the end of the ledger that it can vote. */
+    /**
+     * Whether the node is so close to the end of the ledger that it can vote. Under full load, more slots are chosen
+     * while its report is on the way than count as close.
+     */
     private boolean hasCaughtUp(NodeId node, long at) {
         var progress = observers.progress(node, at);
-        return progress.isAbove(Slot.ZERO)
-                && progress.number() + settings.limits().inFlight() / 2 >= consensus.chosenThrough().number();
+        boolean isClose = progress.number() + settings.limits().inFlight() / 2 >= consensus.chosenThrough().number();
+        return progress.isAbove(Slot.ZERO) && (isClose || observers.keepsUp(node));
     }
 
     /** Whether this node presides but does not vote any more. It should then hand over. */

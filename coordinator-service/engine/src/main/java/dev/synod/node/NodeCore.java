@@ -187,7 +187,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 && consensus.isPresiding()
                 && !transfer.isWanted()
                 && !consensus.delivery().isHeldUp() // clients may know events that are not applied here
-                && consensus.freeSlots() > 0;
+                && consensus.freeSlots() > settings.limits().spareSlots();
     }
 
     private boolean isThrottled() {
@@ -197,7 +197,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private void proposeWaiting() {
         while (canPropose()) {
             busySince = now; // each batch is a pause of its own, or nothing would end under steady load
-            int room = Math.min(settings.limits().batch(), consensus.freeSlots());
+            int room = Math.min(settings.limits().batch(), consensus.freeSlots() - settings.limits().spareSlots());
             var batch = proposals.orElseThrow().next(room, maintenance.room().admitted(), now);
             if (!batch.isEmpty()) {
                 // In an earlier turn, this node has applied every event that any client can know of.

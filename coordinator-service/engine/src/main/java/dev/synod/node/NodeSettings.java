@@ -99,6 +99,11 @@ public record NodeSettings(
          */
         public static final long HEAP_FOR_STATE = 4;
 
+        /** Slots in flight that commands leave free, so that changes of the cluster need not wait for a lull. */
+        int spareSlots() {
+            return inFlight / 1_024;
+        }
+
         public Limits {
             if (capacity < StateMeter.LEAST || capacity > StateMeter.MOST) {
                 throw new IllegalArgumentException("a node can hold a state of " + StateMeter.LEAST + " to "

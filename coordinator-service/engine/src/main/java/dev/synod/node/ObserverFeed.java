@@ -48,6 +48,11 @@ final class ObserverFeed {
         private Slot learned = Slot.ZERO;
         private boolean needsSnapshot;
 
+        /** The end of the ledger when it last asked. */
+        private Slot target = Slot.ZERO;
+
+        private boolean keepsUp;
+
         /** It has asked twice for one slot while decrees were queued. Further ones may be useless, so they wait. */
         private boolean isInDoubt;
 
@@ -121,6 +126,11 @@ final class ObserverFeed {
                 .orElse(Slot.ZERO);
     }
 
+    /** Whether a reader has learned all that was chosen when it asked a short time before. */
+    boolean keepsUp(NodeId node) {
+        return Optional.ofNullable(readers.get(node)).filter(reader -> reader.keepsUp).isPresent();
+    }
+
     /**
      * Handles a node that wants to learn from this one.
      *
@@ -138,6 +148,10 @@ final class ObserverFeed {
             }
         }
         var reader = readers.computeIfAbsent(from, node -> new Reader());
+        reader.keepsUp = reader.target.isAbove(Slot.ZERO)
+                && follow.from().isAbove(reader.target)
+                && now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat;
+        reader.target = consensus.chosenThrough();
         reader.heardAt = now;
         reader.address = follow.address();
         reader.disk = follow.disk();

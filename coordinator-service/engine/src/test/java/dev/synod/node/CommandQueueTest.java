@@ -16,8 +16,8 @@ class CommandQueueTest {
 
     @Test
     void smallCommandsDoNotWaitForLargeOnesWhichHaveTheirTurns() {
-        queue.add("large 1", LARGE);
-        queue.add("large 2", LARGE);
+        queue.add("large 1", 1 << 20);
+        queue.add("large 2", 1 << 20);
         for (int number = 1; number <= 400; number++) {
             queue.add("small", 1);
         }
@@ -26,6 +26,21 @@ class CommandQueueTest {
 
         assertThat(order.indexOf("large 1")).isBetween(100, 300);
         assertThat(order.indexOf("large 2")).isEqualTo(401);
+    }
+
+    @Test
+    void aLargeCommandIsFollowedByOneSmallOneForEachKilobyteButNeverDelaysAnUrgentOne() {
+        queue.add("first", 2 * MessageLimits.SMALL);
+        queue.next(Admitted.ALL);
+        Stream.of("A", "B").forEach(large -> queue.add(large, LARGE));
+        Stream.of("a", "b", "c", "d").forEach(small -> queue.add(small, 1));
+        assertThat(Stream.generate(() -> queue.next(Admitted.ALL).orElseThrow()).limit(4))
+                .containsExactly("a", "b", "A", "c");
+
+        queue.addUrgent("expiry", 1);
+
+        assertThat(Stream.generate(() -> queue.next(Admitted.ALL).orElseThrow()).limit(3))
+                .containsExactly("expiry", "B", "d");
     }
 
     @Test

@@ -287,7 +287,7 @@ class NodeTest {
 
             var ruling = table.wait(president.administer(new AdminRequest.Transfer(Optional.of(silent)), WITHIN));
 
-            assertThat(ruling.toString()).contains("node " + silent + " is not reachable. Start it first");
+            assertThat(ruling.toString()).contains("node " + silent + " is not reachable, or does not vote");
         }
 
         @Test
