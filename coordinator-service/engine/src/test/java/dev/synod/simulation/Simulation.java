@@ -48,6 +48,12 @@ public final class Simulation {
      */
     static final long RECOVERY_AFTER_CHANGES = 12_000_000_000L;
 
+    /**
+     * How long one digest may delay a node that applies an upgrade's no-ops: twice the mean. A plan with a short ledger
+     * takes up to 100 digests among them, a real node at most one.
+     */
+    private static final long DIGEST = 63_000_000L;
+
     /** How long clients may take to end what they have begun: six tries at most, each answered in time. */
     private static final long ENDING = 40_000_000_000L;
 
@@ -156,6 +162,8 @@ public final class Simulation {
         long repaired = queue.now();
         runUntil(() -> queue.now() >= repaired + RECOVERY);
         runUntil(() -> queue.now() >= repaired + recovery() || isReady());
+        long digests = plan.isUpgraded() ? plan.limits().inFlight() / plan.limits().ledger().slots() : 0;
+        runUntil(() -> queue.now() >= repaired + RECOVERY + digests * DIGEST || !waitsForDigests());
         Probe probe = new Probe(world, history);
         probe.askEverywhere();
         within(probe.time(), probe::isAnswered, () -> "a command at each node: " + probe);
@@ -188,6 +196,14 @@ public final class Simulation {
     private boolean isReady() {
         return world.present().stream()
                 .allMatch(machine -> machine.standing().filter(NodeStatus::ready).isPresent());
+    }
+
+    /** Whether a node has more than one digest to take among the chosen decrees that it has not applied. */
+    private boolean waitsForDigests() {
+        return world.present().stream()
+                .flatMap(machine -> machine.standing().stream())
+                .map(status -> status.chosenThrough().number() - status.appliedThrough().number())
+                .anyMatch(waiting -> waiting > plan.limits().ledger().slots());
     }
 
     private boolean isSettled() {

@@ -66,6 +66,12 @@ class SimulationTest {
         assertUnbroken(run(2_047_204_487));
     }
 
+    /** In this run, 2,048 no-ops follow the repair, and the nodes take a digest every 20 slots. */
+    @Test
+    void nodesWithAShortLedgerGetTheTimeForTheDigestsOfAnUpgrade() {
+        assertUnbroken(run(4_000_804));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {
