@@ -53,6 +53,10 @@ public final class Node implements Coordinator, Transport.Inbox {
     private final MessageLimits limits;
     private final boolean isJournalRemote;
     private final AtomicLong unread = new AtomicLong();
+
+    /** Counted apart: a node that needs a snapshot would otherwise lose it among decrees that it cannot apply. */
+    private final AtomicLong unreadParts = new AtomicLong();
+
     private final NodeCore core;
 
     /** Held during a turn. */
@@ -317,16 +321,17 @@ public final class Node implements Coordinator, Transport.Inbox {
     @Override
     public void received(NodeId from, PeerMessage message) {
         long size = MessageSize.of(message);
-        if (!limits.hasRoom(unread.get(), size)) {
+        var waiting = message instanceof PeerMessage.Part ? unreadParts : unread;
+        if (!limits.hasRoom(waiting.get(), size)) {
             return; // for Paxos this is a lost message
         }
-        unread.addAndGet(size);
+        waiting.addAndGet(size);
         put(
                 () -> {
-                    unread.addAndGet(-size);
+                    waiting.addAndGet(-size);
                     core.received(from, message);
                 },
-                () -> unread.addAndGet(-size)); // lost as well
+                () -> waiting.addAndGet(-size)); // lost as well
     }
 
     /** As {@link Mailbox#put}, for the frequent inputs. */
@@ -347,7 +352,7 @@ public final class Node implements Coordinator, Transport.Inbox {
     }
 
     private boolean isNextTurnShort() {
-        return isQuick && unread.get() <= FEW_BYTES;
+        return isQuick && unread.get() + unreadParts.get() <= FEW_BYTES;
     }
 
     /**

@@ -72,6 +72,12 @@ class SimulationTest {
         assertUnbroken(run(4_000_804));
     }
 
+    /** In this run, a node with a slow disk needs a snapshot, and its mailbox is never empty. */
+    @Test
+    void decreesInAMailboxLeaveRoomForASnapshot() {
+        assertUnbroken(run(4_003_343));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {
