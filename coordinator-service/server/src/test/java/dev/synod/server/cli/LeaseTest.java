@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeaseTest {
 
     private static final String HELD = "{\"state\":\"held\",\"fencingToken\":5}";
+    private static final String FORBIDDEN = "403 {\"type\":\"urn:synod:error:forbidden\"}";
 
     private final FakeInstance instance = new FakeInstance();
     private final CountDownLatch over = new CountDownLatch(1);
@@ -166,6 +167,39 @@ class LeaseTest {
         var put = instance.requests().getFirst();
         return "{\"position\":1,\"term\":%d,\"leader\":{\"session\":\"s@1\",\"candidate\":\"%s\"}}"
                 .formatted(term, put.substring(put.lastIndexOf('/') + 1));
+    }
+
+    /** An instance ends all waits of a caller whose token or rights have changed. */
+    @Test
+    void aWaitThatIsRefusedOnceGoesOn() {
+        var holds = first(FORBIDDEN, HELD);
+        var looks = new AtomicInteger();
+        leads(() -> 1);
+        instance.answers("GET /v1/elections/e", () -> looks.incrementAndGet() == 1 ? FORBIDDEN : leading(1))
+                .answers("PUT /v1/locks/", () -> next(holds))
+                .answers("POST /v1/locks/", HELD);
+
+        assertThat(instance.run("lead", "e", "--", "true").exitCode()).isZero();
+        assertThat(instance.run("lock", "e", "--wait", "9s", "--", "true").exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "lead"})
+    void aWaitEndsIfItsRightIsGone(String verb) {
+        leads(() -> 1);
+        instance.answers("GET /v1/elections/e", FORBIDDEN).answers("PUT /v1/locks/", FORBIDDEN);
+
+        assertThat(instance.run(verb, "e", "--wait", "9s", "--", "true").exitCode()).isEqualTo(77);
+    }
+
+    @Test
+    void aLossNamesTheRefusalOfItsRenewals() {
+        var renewals = first(HELD, FORBIDDEN);
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+
+        var run = instance.run("lock", "e", "--ttl", "3s", "--", "sleep", "20");
+
+        assertThat(run.said()).contains("its renewal was refused: 403 forbidden");
     }
 
     /** Its program has the old token, which others refuse. */

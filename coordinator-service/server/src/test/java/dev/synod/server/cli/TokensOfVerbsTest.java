@@ -36,12 +36,17 @@ class TokensOfVerbsTest {
     private final BlockingQueue<String> shown = new LinkedBlockingQueue<>();
     private final ServerSocket listening;
     private volatile String answer = REFUSED;
+    private volatile FileChange beforeAnswer = () -> {};
 
     @TempDir
     private Path directory;
 
     TokensOfVerbsTest() throws IOException {
         listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    }
+
+    private interface FileChange {
+        void run() throws IOException;
     }
 
     private record Said(int exitCode, String text) {}
@@ -60,6 +65,7 @@ class TokensOfVerbsTest {
                         read.append((char) connection.getInputStream().read());
                     }
                     read.toString().lines().filter(line -> line.startsWith("Authorization: ")).forEach(shown::add);
+                    beforeAnswer.run();
                     connection.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException gone) {
                     // The next one comes, or the test is over.
@@ -93,6 +99,19 @@ class TokensOfVerbsTest {
 
         assertThat(shown).containsExactly("Authorization: Bearer " + TOKEN);
         assertThat(said.text()).contains("401 unauthenticated").doesNotContain(TOKEN);
+    }
+
+    /** The second request follows a wait that was refused. A file is empty for a moment while it is written. */
+    @ParameterizedTest
+    @CsvSource({"synod_new, synod_new", "'', " + TOKEN})
+    void aRunningVerbSendsTheLastValidTokenOfItsFile(String written, String sent) throws IOException {
+        var file = Files.writeString(directory.resolve("token"), TOKEN);
+        beforeAnswer = () -> Files.writeString(file, written);
+
+        var said = run("events", "orders", "--follow", "--after=3", url(), "--token-file=" + file);
+
+        assertThat(shown).containsExactly("Authorization: Bearer " + TOKEN, "Authorization: Bearer " + sent);
+        assertThat(said.exitCode()).isEqualTo(77);
     }
 
     @ParameterizedTest

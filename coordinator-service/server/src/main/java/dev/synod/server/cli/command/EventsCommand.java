@@ -1,5 +1,7 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.server.cli.http.HttpReply;
+import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
@@ -58,7 +60,7 @@ public final class EventsCommand extends PrintingCommand {
         var out = out();
         boolean isAny = false;
         while (!out.checkError()) {
-            var reply = instance.get(path(), WITHIN.plus(POLL)).orRefuse();
+            var reply = nextPage(instance).orRefuse();
             var events = reply.json().path("events");
             if (!events.isArray()) {
                 err().println("synod: cannot read the events of " + topic + " after "
@@ -78,14 +80,22 @@ public final class EventsCommand extends PrintingCommand {
         return 0; // nobody reads any more; SynodCli decides whether that is a failure
     }
 
+    private HttpReply nextPage(InstanceClient instance) throws IOException {
+        if (follow && after.isPresent()) {
+            var reply = instance.get(path() + "&wait=" + POLL.toSeconds() + "s", WITHIN.plus(POLL));
+            if (!reply.isDenied()) {
+                return reply;
+            }
+        }
+        return instance.get(path(), WITHIN.plus(POLL));
+    }
+
     private String path() {
         var path = new StringBuilder("/v1/topics/" + encoded(topic) + "/events?limit=1000");
         after.ifPresent(sequence -> path.append("&after=").append(sequence));
         if (!follow) {
             type.ifPresent(wanted -> path.append("&type=").append(encoded(wanted)));
             key.ifPresent(wanted -> path.append("&key=").append(encoded(wanted)));
-        } else if (after.isPresent()) {
-            path.append("&wait=").append(POLL.toSeconds()).append('s');
         }
         return path.toString();
     }

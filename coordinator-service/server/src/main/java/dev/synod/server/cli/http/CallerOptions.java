@@ -50,7 +50,7 @@ abstract class CallerOptions {
 
     /** Creates the client of an instance; it has not connected yet. */
     final InstanceClient instance(URI url) {
-        return new InstanceClient(url, token(), trust());
+        return new InstanceClient(url, new CallerToken(token(), Optional.ofNullable(tokenFile)), trust());
     }
 
     private Optional<BearerToken> token() {

@@ -42,12 +42,12 @@ public final class InstanceClient {
     private static final Duration ANSWER = Duration.ofSeconds(20);
 
     private final URI url;
-    private final Optional<BearerToken> token;
+    private final CallerToken token;
     private final Optional<SSLContext> trust;
 
     /** Sends no token; for an instance without callers, or one whose callers include this machine. */
     public InstanceClient(URI url) {
-        this(url, Optional.empty(), Optional.empty());
+        this(url, new CallerToken(Optional.empty(), Optional.empty()), Optional.empty());
     }
 
     /**
@@ -55,7 +55,7 @@ public final class InstanceClient {
      *
      * @param trust verifies the certificates of https; empty for Java's default
      */
-    InstanceClient(URI url, Optional<BearerToken> token, Optional<SSLContext> trust) {
+    InstanceClient(URI url, CallerToken token, Optional<SSLContext> trust) {
         this.url = url;
         this.token = token;
         this.trust = trust;
@@ -86,9 +86,13 @@ public final class InstanceClient {
         return new HttpConnection(url, trust, TO_CONNECT);
     }
 
-    /** Sends a request on a connection of this instance. {@code json} is empty for a request without a body. */
+    /**
+     * Sends a request on a connection of this instance, and does not read the token's file again.
+     *
+     * @param json empty for a request without a body
+     */
     public HttpReply send(HttpConnection connection, String method, String path, String json) throws IOException {
-        return reply(connection.send(new Request(method, path, headers(Optional.empty()), json), ANSWER));
+        return reply(connection.send(new Request(method, path, headers(token.last()), json), ANSWER));
     }
 
     public HttpReply get(String path, Duration within) throws IOException {
@@ -116,8 +120,9 @@ public final class InstanceClient {
     /** The same. The cluster does it only once, however often the request is sent with this key. */
     public HttpReply postOnce(String path, Map<String, ?> body, String idempotencyKey, Duration within)
             throws IOException {
-        var request = new Request("POST", path, headers(Optional.of(idempotencyKey)), JSON.writeValueAsString(body));
-        return reply(send(request, within));
+        var headers = headers(token.newest());
+        headers.put("Idempotency-Key", idempotencyKey);
+        return reply(send(new Request("POST", path, headers, JSON.writeValueAsString(body)), within));
     }
 
     public HttpReply post(String path, Duration within) throws IOException {
@@ -128,15 +133,14 @@ public final class InstanceClient {
         return new HttpReply(answer.status(), answer.text());
     }
 
-    private Map<String, String> headers(Optional<String> idempotencyKey) {
+    private static Map<String, String> headers(Optional<BearerToken> token) {
         var headers = new HashMap<String, String>();
         token.ifPresent(secret -> headers.put("Authorization", "Bearer " + secret.secret()));
-        idempotencyKey.ifPresent(key -> headers.put("Idempotency-Key", key));
         return headers;
     }
 
     private Answer send(String method, String path, String json, Duration within) throws IOException {
-        return send(new Request(method, path, headers(Optional.empty()), json), within);
+        return send(new Request(method, path, headers(token.newest()), json), within);
     }
 
     /**

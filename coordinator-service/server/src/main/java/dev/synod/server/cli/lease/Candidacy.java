@@ -103,8 +103,10 @@ final class Candidacy extends RenewedLease {
     /** Returns the election after its next change of leadership, or after {@code wait}. */
     private JsonNode look(Duration wait, Duration within) throws IOException {
         var path = election + "?afterPosition=" + position + "&wait=";
-        var reply = HedgedRequest.firstReply(
-                wait, within, (poll, left) -> instance().get(path + poll.toMillis() + "ms", left));
+        var reply = HedgedRequest.firstReply(wait, within, (poll, left) -> {
+            var answer = instance().get(path + poll.toMillis() + "ms", left);
+            return answer.isDenied() && poll.isPositive() ? instance().get(path + "0ms", left) : answer;
+        });
         var now = settled(reply).json();
         position = now.path("position").asLong();
         obstacle = leader(now) + " leads";

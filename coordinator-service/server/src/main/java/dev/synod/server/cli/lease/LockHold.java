@@ -58,18 +58,23 @@ final class LockHold extends RenewedLease {
     /** Sends one request. Returns the hold, which may still wait; a missing node if the lock is not free. */
     private JsonNode ask(Duration left) throws IOException, InterruptedException {
         var poll = poll(left);
-        var request = Map.of(
-                "ttl", ttl().toMillis() + "ms",
-                "process", process,
-                "wait", poll.toMillis() + "ms",
-                "queue", left.compareTo(poll) > 0);
-        var reply = instance().put(path, request, poll.plus(ANSWER));
+        boolean stays = left.compareTo(poll) > 0;
+        var reply = put(poll, stays);
+        if (reply.isDenied() && poll.isPositive()) {
+            reply = put(Duration.ZERO, stays);
+        }
         if (reply.status() == 409 || reply.status() == 410) {
             obstacle = holders(reply);
             pause(shortest(left, BETWEEN_TRIES));
             return MissingNode.getInstance();
         }
         return settled(reply).json();
+    }
+
+    private HttpReply put(Duration wait, boolean stays) throws IOException {
+        var request = Map.of(
+                "ttl", ttl().toMillis() + "ms", "process", process, "wait", wait.toMillis() + "ms", "queue", stays);
+        return instance().put(path, request, wait.plus(ANSWER));
     }
 
     /** The session may be as old as the first request, so only a renewal shows how long the hold lasts. */

@@ -84,19 +84,22 @@ abstract class RenewedLease {
 
     /** Renews the lease until it is lost, and returns the reason. */
     final String keepAlive() throws InterruptedException {
+        var why = NOT_RENEWED;
         while (left().isPositive()) {
             try {
                 var lost = renewWhenDue();
                 if (lost.isPresent()) {
                     return lost.get();
                 }
+                why = NOT_RENEWED;
             } catch (InterruptedIOException stopped) {
                 throw new InterruptedException(stopped.getMessage());
-            } catch (IOException | RefusedException unanswered) {
+            } catch (IOException | RefusedException failed) {
+                why = failed instanceof RefusedException ? "its renewal was refused: " + failed.getMessage() : why;
                 pause(shortest(left(), BETWEEN_TRIES));
             }
         }
-        return NOT_RENEWED;
+        return why;
     }
 
     /** Returns why the lease has not lasted until now; empty if it has. Without an answer, its TTL decides. */
