@@ -27,7 +27,15 @@ final class LateRequests {
 
     /** Returns the id for a new hold. It is in use until {@link #giveUp}. */
     String nextHold() {
-        var hold = prefix + lastHold.incrementAndGet();
+        return use(prefix + lastHold.incrementAndGet());
+    }
+
+    /** The same for several locks. No right covers such a name, so other callers must not be able to guess it. */
+    String nextSecretHold() {
+        return use(prefix + UUID.randomUUID());
+    }
+
+    private String use(String hold) {
         holdsInUse.add(hold);
         return hold;
     }

@@ -190,7 +190,9 @@ final class PersistentCandidacy implements Elections.Candidacy {
                     Optional.empty(),
                     Optional.of(context.value),
                     Optional.empty());
-            stand(mine, request);
+            if (isCurrent(mine)) {
+                stand(mine, request);
+            }
             long position = 0;
             boolean stands = true;
             while (stands && isCurrent(mine)) {
@@ -261,19 +263,24 @@ final class PersistentCandidacy implements Elections.Candidacy {
                 lose(mine, "another process leads");
             }
         } catch (SynodException.Refused refused) {
-            if (refused.type() == ProblemType.FORBIDDEN) {
-                lose(mine, "it has lost its right to stand. Give it back, or withdraw the candidate " + mine.candidate);
+            if (refused.type() == ProblemType.FORBIDDEN && lose(mine, "it has lost its right to stand")) {
+                LOG.warn(
+                        "this process blocks the election {}. Give it its right back, or withdraw the candidate {}",
+                        election, mine.candidate);
             }
             throw refused;
         }
     }
 
-    private synchronized void lose(Attempt mine, String why) {
-        if (isCurrent(mine) && lead.isPresent()) {
-            lead.get().lose(why);
-            end();
-            heard = Optional.empty();
+    /** Returns whether this attempt had a lead. */
+    private synchronized boolean lose(Attempt mine, String why) {
+        if (!isCurrent(mine) || lead.isEmpty()) {
+            return false;
         }
+        lead.get().lose(why);
+        end();
+        heard = Optional.empty();
+        return true;
     }
 
     private synchronized void hear(Attempt mine, Election now) {

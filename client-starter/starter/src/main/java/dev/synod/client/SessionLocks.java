@@ -255,7 +255,7 @@ public final class SessionLocks implements Locks {
             this.wanted = wanted;
             this.active = active;
             this.end = end;
-            hold = active.late().nextHold();
+            hold = wanted instanceof Several ? active.late().nextSecretHold() : active.late().nextHold();
         }
 
         /** Empty if the lock is not free in time, if the hold has lost its place, or if the session is over. */

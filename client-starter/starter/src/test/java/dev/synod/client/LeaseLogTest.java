@@ -75,6 +75,19 @@ class LeaseLogTest {
     }
 
     @Test
+    void aLeaderWithoutItsRightWarnsThatItBlocksTheElection() {
+        lead(1042);
+        logger.setLevel(Level.WARN);
+        client.beforeStanding = () -> {
+            throw ScriptedClient.refused(ProblemType.FORBIDDEN);
+        };
+
+        timers.advance(Duration.ofSeconds(5));
+
+        assertThat(lines).filteredOn(line -> line.contains("or withdraw the candidate")).hasSize(1);
+    }
+
+    @Test
     void aPlaceInAQueueThatThisProcessMayNoLongerLeaveHasOneLine() {
         client.holds.add(() -> ScriptedClient.waiting("s1"));
         client.holds.add(() -> {

@@ -183,6 +183,7 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
+        asked.add("acquire several as " + hold);
         throw new UnsupportedOperationException();
     }
 

@@ -66,6 +66,17 @@ class SessionElectionsTest {
         assertThat(told).containsExactly("granted 5");
     }
 
+    /** It could be elected for a moment, and others would see a leader that does no work. */
+    @Test
+    void aCandidateThatWithdrawsAfterAFailedRequestDoesNotStandAgain() {
+        client.asked.clear();
+
+        candidacy.withdraw();
+        hear();
+
+        assertThat(client.asked).contains("withdraw reports").noneMatch(request -> request.startsWith("stand"));
+    }
+
     @Test
     void whoMerelyStandsDoesNotLead() {
         client.elections.add(() -> ledBy(other(), 9));

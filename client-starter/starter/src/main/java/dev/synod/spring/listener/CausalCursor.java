@@ -14,7 +14,8 @@ public interface CausalCursor {
 
     /**
      * Takes the cursor over. Returns the last processed sequence; empty if the listener has no cursor yet. If the
-     * implementation stores fencing tokens, readers with a smaller one can no longer move the cursor.
+     * implementation stores fencing tokens, readers with a smaller one can no longer move the cursor. Unless it
+     * {@link #isTransactional}, an idle reader calls this again after each wait.
      *
      * @throws StaleReaderException if a larger token has taken the cursor over
      */

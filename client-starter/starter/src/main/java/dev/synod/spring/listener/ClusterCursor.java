@@ -74,7 +74,7 @@ final class ClusterCursor implements CausalCursor {
         requireSameCluster();
         long stands = tell(reader, last);
         LOG.warn(
-                "the cursor of listener {} was deleted, perhaps with its topic {}. The listener goes on after event {}",
+                "the cursor of listener {} was deleted, perhaps with its topic {}. It is set to {} again",
                 reader.name(), reader.topic(), stands);
         return OptionalLong.of(stands);
     }

@@ -125,7 +125,11 @@ final class ListenerLoop {
         long passed = position.isPresent() ? position.getAsLong() : take();
         position = OptionalLong.of(passed);
         try {
-            for (var event : poll(passed)) {
+            var page = poll(passed);
+            if (page.isEmpty() && goesOn() && !dependencies.cursor().isTransactional()) {
+                dependencies.cursor().take(reader); // creates it again if it was deleted with its topic
+            }
+            for (var event : page) {
                 if (!goesOn()) {
                     return;
                 }

@@ -49,6 +49,8 @@ class ListenerLoopTest {
     private boolean isLeading;
     private boolean losesLeadInMove;
     private int calls;
+    private int takes;
+    private int idleWaits;
 
     /** Events up to this one are only in an archive that does not answer. */
     private long archived;
@@ -60,6 +62,17 @@ class ListenerLoopTest {
 
         readUntil(LAST + 1);
         assertThat(cursor).hasValue(LAST);
+    }
+
+    /** Its topic may have been deleted with the cursor. The next reader would then begin as a new listener. */
+    @Test
+    void anIdleReaderTakesItsCursorAgainAfterEachWait() throws NoSuchMethodException {
+        cursor = OptionalLong.of(LAST);
+        idleWaits = 2;
+
+        readUntil(LAST + 1);
+
+        assertThat(takes).isEqualTo(3);
     }
 
     @Test
@@ -137,7 +150,8 @@ class ListenerLoopTest {
         public List<Event> after(String topic, long sequence, Duration wait) {
             long next = sequence + 1;
             assertThat(next).as("an event that needs no archive").isGreaterThan(archived);
-            isLeading &= losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
+            boolean isIdle = !wait.isZero() && idleWaits-- > 0;
+            isLeading &= isIdle || losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
             return next > LAST ? List.of() : List.of(event(topic, next));
         }
 
@@ -151,6 +165,7 @@ class ListenerLoopTest {
 
         @Override
         public OptionalLong take(Reader reader) {
+            takes++;
             return cursor;
         }
 
