@@ -78,6 +78,12 @@ class SimulationTest {
         assertUnbroken(run(4_003_343));
     }
 
+    /** In this run, five presidents in a row hand over before they have counted one second. */
+    @Test
+    void aSessionIsNotOverdueWhileNoPresidentStays() {
+        assertUnbroken(run(4_003_454));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {

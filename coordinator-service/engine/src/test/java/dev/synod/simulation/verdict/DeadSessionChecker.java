@@ -36,6 +36,12 @@ final class DeadSessionChecker {
     /** Without a decree for so long, the cluster was not at work. */
     private static final long SILENCE = 1_300_000_000L;
 
+    /**
+     * A new president ends no session in its first second, in which clients find it. On top of that, it must learn of
+     * its opening, and the end must be chosen.
+     */
+    private static final long FIRST_OF_A_PRESIDENCY = 2_000_000_000L;
+
     private static final int FORGIVEN = 3;
 
     private final double slowest;
@@ -43,6 +49,7 @@ final class DeadSessionChecker {
     private final Map<SessionId, Long> lastAsked = new HashMap<>();
     private final Map<SessionId, Open> open = new HashMap<>();
     private long lastChosen;
+    private long lastOpening;
     private boolean agesRecorded;
 
     private static final class Open {
@@ -87,12 +94,15 @@ final class DeadSessionChecker {
         open.values().stream()
                 .filter(alive -> instant - alive.since > alive.ttl.toNanos())
                 .forEach(alive -> alive.endedBefore += ended);
-        open.forEach((session, alive) -> check(session, alive, instant));
+        if (instant - lastOpening > FIRST_OF_A_PRESIDENCY) {
+            open.forEach((session, alive) -> check(session, alive, instant));
+        }
     }
 
     /** Everybody's time begins again where nobody recorded how much was used, or nothing was chosen. */
     private void noteChange(Decree decree, long instant) {
         boolean isOpening = decree instanceof Decree.Opened;
+        lastOpening = isOpening ? instant : lastOpening;
         boolean inOrder = decree instanceof Decree.Opened(Ballot ballot) && handOvers.wasInOrder(ballot);
         if (instant - lastChosen > SILENCE || (isOpening && !inOrder)) {
             open.values().forEach(alive -> alive.since = Math.max(alive.since, instant));
