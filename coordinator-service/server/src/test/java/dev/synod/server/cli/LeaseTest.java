@@ -192,14 +192,15 @@ class LeaseTest {
         assertThat(instance.run(verb, "e", "--wait", "9s", "--", "true").exitCode()).isEqualTo(77);
     }
 
-    @Test
-    void aLossNamesTheRefusalOfItsRenewals() {
-        var renewals = first(HELD, FORBIDDEN);
+    @ParameterizedTest
+    @ValueSource(strings = {FORBIDDEN, "503 {\"type\":\"urn:synod:error:no-quorum\"}"})
+    void aLossSaysWhyItsRenewalsFailed(String failure) {
+        var renewals = first(HELD, failure);
         instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
 
         var run = instance.run("lock", "e", "--ttl", "3s", "--", "sleep", "20");
 
-        assertThat(run.said()).contains("its renewal was refused: 403 forbidden");
+        assertThat(run.said()).containsAnyOf("its renewal was refused: 403 forbidden", "answered 503 no-quorum");
     }
 
     /** Its program has the old token, which others refuse. */

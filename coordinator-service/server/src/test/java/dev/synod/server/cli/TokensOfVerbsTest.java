@@ -114,6 +114,19 @@ class TokensOfVerbsTest {
         assertThat(said.exitCode()).isEqualTo(77);
     }
 
+    /** As with a pipe. The verb makes its change with one request, and shows the members with another. */
+    @Test
+    void aVerbDoesNotFailAfterItsChangeIfItsFileIsEmptyByThen() throws IOException {
+        var file = Files.writeString(directory.resolve("token"), TOKEN);
+        beforeAnswer = () -> Files.writeString(file, "");
+        answer = answer("200 OK\r\nSynod-Position: 7", "{}");
+
+        var said = run("members", "remove", "3", url(), "--token-file=" + file);
+
+        assertThat(said.exitCode()).as(said.text()).isZero();
+        assertThat(shown).hasSizeGreaterThan(1).containsOnly("Authorization: Bearer " + TOKEN);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", TOKEN + "\n" + TOKEN, TOKEN + " x", TOKEN + "\u0000", TOKEN + "\u00E9"})
     void whatIsNoTokenIsRefusedWithoutAWordOfIt(String content) throws IOException {

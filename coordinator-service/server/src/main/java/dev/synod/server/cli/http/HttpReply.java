@@ -31,8 +31,8 @@ public record HttpReply(int status, String body) {
     }
 
     /**
-     * Whether the caller's token or rights were refused. Any change of them ends a wait in this way, so only a request
-     * that does not wait shows whether they still suffice.
+     * Whether the caller's token or rights were refused. A wait also ends in this way if one of them is replaced, so
+     * only a request that does not wait shows whether they still suffice.
      */
     public boolean isDenied() {
         return status == 401 || status == 403;

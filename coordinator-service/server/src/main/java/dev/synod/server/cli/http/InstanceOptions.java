@@ -1,6 +1,7 @@
 package dev.synod.server.cli.http;
 
 import java.net.URI;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that name the instance, and authenticate the caller. */
@@ -13,8 +14,13 @@ public final class InstanceOptions extends CallerOptions {
             description = "URL of the instance (default SYNOD_URL, else http://localhost:7171)")
     private URI url = URI.create("http://localhost:7171");
 
-    /** Creates the client; it has not connected yet. */
+    private @Nullable InstanceClient client;
+
+    /** Always the same client, which remembers the last valid token. */
     public InstanceClient instance() {
-        return instance(url);
+        if (client == null) {
+            client = instance(url);
+        }
+        return client;
     }
 }

@@ -84,22 +84,27 @@ abstract class RenewedLease {
 
     /** Renews the lease until it is lost, and returns the reason. */
     final String keepAlive() throws InterruptedException {
-        var why = NOT_RENEWED;
+        var firstFailure = Optional.<Exception>empty(); // the last one has too little time to say much
         while (left().isPositive()) {
             try {
                 var lost = renewWhenDue();
                 if (lost.isPresent()) {
                     return lost.get();
                 }
-                why = NOT_RENEWED;
+                firstFailure = Optional.empty();
             } catch (InterruptedIOException stopped) {
                 throw new InterruptedException(stopped.getMessage());
             } catch (IOException | RefusedException failed) {
-                why = failed instanceof RefusedException ? "its renewal was refused: " + failed.getMessage() : why;
+                firstFailure = Optional.of(firstFailure.orElse(failed));
                 pause(shortest(left(), BETWEEN_TRIES));
             }
         }
-        return why;
+        return firstFailure.map(RenewedLease::whyNotRenewed).orElse(NOT_RENEWED);
+    }
+
+    private static String whyNotRenewed(Exception failure) {
+        return (failure instanceof RefusedException ? "its renewal was refused" : NOT_RENEWED) + ": "
+                + failure.getMessage();
     }
 
     /** Returns why the lease has not lasted until now; empty if it has. Without an answer, its TTL decides. */
