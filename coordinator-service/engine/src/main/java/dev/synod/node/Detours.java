@@ -112,6 +112,10 @@ final class Detours implements Transport {
         }
     }
 
+    void onConnectionLost(NodeId peer, long now) {
+        search.ifPresent(it -> it.onConnectionLost(peer, now));
+    }
+
     /** Ends the search for a route to a former president. */
     void presidencyOpened(Ballot ballot) {
         search = search.filter(it -> it.president().equals(ballot.node()));

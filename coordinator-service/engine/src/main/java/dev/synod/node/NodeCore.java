@@ -296,6 +296,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     void lost(NodeId peer) {
         maintenance.onConnectionLost(peer, now);
         consensus.onConnectionLost(peer);
+        detours.onConnectionLost(peer, now);
     }
 
     // ---- from ConsensusDriver
@@ -491,8 +492,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     private List<NodeStatus.Peer> peers() {
-        return consensus.configuration().members().keySet().stream()
-                .filter(node -> !node.equals(settings.self()))
+        return consensus.configuration().members().keySet().stream().filter(node -> !node.equals(settings.self()))
                 .map(node -> new NodeStatus.Peer(node, detours.silence(node, now), consensus.chosenThrough(node),
                         maintenance.withoutReport(node)))
                 .toList();

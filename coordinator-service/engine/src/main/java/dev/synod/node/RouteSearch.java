@@ -70,6 +70,16 @@ final class RouteSearch {
         direct.send(hop, hop.equals(president) ? request : new Relayed(self, president, request));
     }
 
+    /** Probes all routes if this peer is the relay. Otherwise only the next request would notice that it is gone. */
+    void onConnectionLost(NodeId peer, long now) {
+        if (relay().filter(peer::equals).isPresent()) {
+            isWaiting = true;
+            hasProbed = true;
+            lastRequest = now;
+            nextProbe = now;
+        }
+    }
+
     /** Ends the wait for an answer, and with it the probes. */
     void stopWaiting() {
         hopsToProbe.clear();

@@ -62,6 +62,20 @@ class UnheardVoterTest {
         assertThat(events()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIdleVoterLeavesARelayThatHasDied(boolean isDirectWayMended) {
+        others.subList(1, 3).forEach(other -> table.cutOneWay(voter, other));
+        publish();
+        table.mend(voter, isDirectWayMended ? president : others.get(1));
+
+        table.kill(others.get(0));
+        table.advance(Duration.ofMillis(500));
+
+        var read = table.node(voter.number()).read(state -> true, Duration.ofMillis(100));
+        assertThat(table.wait(read)).isInstanceOf(Answer.Done.class);
+    }
+
     /** The president answers on the route of the last request. So probes must not reach it together. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
