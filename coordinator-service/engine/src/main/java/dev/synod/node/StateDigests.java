@@ -27,6 +27,9 @@ final class StateDigests {
     private Optional<StateDigest> last = Optional.empty();
     private Optional<StateDigest> different = Optional.empty();
 
+    /** The newest slot at which a majority was seen to agree. It settles all earlier differences. */
+    private Slot settled = Slot.ZERO;
+
     StateDigests(NodeId self) {
         this.self = self;
     }
@@ -69,6 +72,9 @@ final class StateDigests {
         }
         var majority = majority(reported.slot(), voters);
         majority.ifPresent(this::compare);
+        if (majority.isPresent() && reported.slot().isAbove(settled)) {
+            settled = reported.slot();
+        }
         return majority.filter(agreed -> agreed.value() != reported.value());
     }
 
@@ -116,12 +122,16 @@ final class StateDigests {
 
     /**
      * Whether this node's state is not that of the majority. On the president also whether the voters have different
-     * states at some slot, and no majority agrees.
+     * states at some slot, and no majority agrees. It does not wait for all voters: one may be down.
      */
     boolean differ(VoterSet voters) {
         return different.isPresent()
-                || known.entrySet().stream()
-                        .anyMatch(entry -> entry.getValue().keySet().containsAll(voters.nodes())
+                || known.tailMap(settled, false).entrySet().stream()
+                        .anyMatch(entry -> states(entry.getValue(), voters) > 1
                                 && majority(entry.getKey(), voters).isEmpty());
+    }
+
+    private static long states(Map<NodeId, Long> values, VoterSet voters) {
+        return voters.nodes().stream().filter(values::containsKey).map(values::get).distinct().count();
     }
 }

@@ -384,13 +384,30 @@ class StateDigestsTest {
         digests.computed(new StateDigest(slot, 1));
 
         assertThat(digests.onReport(TWO, new StateDigest(slot, 2), voters)).isEmpty();
-        assertThat(digests.differ(voters)).isFalse();
+        assertThat(digests.differ(voters)).as("the third voter may be down").isTrue();
         assertThat(digests.onReport(THREE, new StateDigest(slot, 3), voters)).isEmpty();
         assertThat(digests.differ(voters)).isTrue();
         assertThat(digests.obstacle()).isEmpty();
 
         assertThat(digests.onReport(THREE, new StateDigest(slot, 2), voters)).isEmpty();
         assertThat(digests.obstacle()).as("the president itself differs").isPresent();
+    }
+
+    /** The voter that differed is repaired by then. */
+    @Test
+    void aDifferenceThatAMajorityHasSettledIsNotReportedAgain() {
+        var voters = new VoterSet(new TreeSet<>(List.of(ONE, TWO, THREE)));
+        var digests = new StateDigests(ONE);
+        digests.computed(new StateDigest(new Slot(100), 1));
+        assertThat(digests.differ(voters)).isFalse();
+        digests.onReport(TWO, new StateDigest(new Slot(100), 2), voters);
+
+        digests.computed(new StateDigest(new Slot(200), 3));
+        digests.onReport(TWO, new StateDigest(new Slot(200), 4), voters);
+        digests.onReport(THREE, new StateDigest(new Slot(200), 3), voters);
+
+        assertThat(digests.differ(voters)).isFalse();
+        assertThat(digests.differ(new VoterSet(new TreeSet<>(List.of(ONE, TWO, new NodeId(4)))))).isFalse();
     }
 
     /** Then nobody has compared states since the start, and the next digest may be days away. */

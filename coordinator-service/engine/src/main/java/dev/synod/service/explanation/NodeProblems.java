@@ -176,7 +176,7 @@ public final class NodeProblems {
                     "state-differs",
                     Severity.error,
                     "has found that the voters have different states, and that no majority agrees.",
-                    "Keep a snapshot of each voter, delete no data, and report it.");
+                    "Keep a snapshot of each voter before you start one that is down. Delete no data, and report it.");
         }
         long age = node.appliedThrough().number() - storage.lastSnapshot().number();
         if (age > OLD_SNAPSHOT) {
