@@ -361,6 +361,7 @@ final class ClusterMaintenance {
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since
         }
+        report.difference().ifPresent(digests::settle);
         report.state()
                 .flatMap(state -> digests.onReport(from, state, consensus.configuration().voters()))
                 .ifPresent(majority -> {
@@ -469,7 +470,9 @@ final class ClusterMaintenance {
                 snapshots.room().bytes(),
                 consensus.isDiskFull() || snapshots.lacksRoom() || snapshots.isLedgerStuck(),
                 consensus.speed().isSlow(),
-                digests.differ(consensus.configuration().voters()),
+                consensus.isPresiding()
+                        ? digests.differ(consensus.configuration().voters())
+                        : digests.difference().isPresent(),
                 false, // not stalled: the loop runs this
                 longestTurn,
                 memory.now());

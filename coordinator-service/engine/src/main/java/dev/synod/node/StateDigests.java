@@ -72,10 +72,13 @@ final class StateDigests {
         }
         var majority = majority(reported.slot(), voters);
         majority.ifPresent(this::compare);
-        if (majority.isPresent() && reported.slot().isAbove(settled)) {
-            settled = reported.slot();
-        }
+        majority.ifPresent(this::settle);
         return majority.filter(agreed -> agreed.value() != reported.value());
+    }
+
+    /** Notes that a majority has agreed at the slot of this digest, perhaps under an earlier president. */
+    void settle(StateDigest compared) {
+        settled = compared.slot().isAbove(settled) ? compared.slot() : settled;
     }
 
     private Optional<StateDigest> majority(Slot slot, VoterSet voters) {

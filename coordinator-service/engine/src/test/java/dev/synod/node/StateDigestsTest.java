@@ -393,6 +393,36 @@ class StateDigestsTest {
         assertThat(digests.obstacle()).as("the president itself differs").isPresent();
     }
 
+    /** A former president gets no reports, so it would not learn of the repair. */
+    @Test
+    void onlyThePresidentSaysThatNoMajorityAgrees() {
+        var first = table.president();
+        var others = table.others(first).stream().map(node -> node.status().self()).toList();
+        loseState(others.getFirst().number());
+        table.kill(others.getLast());
+        work(first.status().self().number());
+        assertThat(first.status().storage().stateDiffers()).isTrue();
+
+        table.wait(first.handOver(Optional.empty(), WITHIN));
+        table.advance(Duration.ofSeconds(2));
+
+        assertThat(first.status().storage().stateDiffers()).isFalse();
+        assertThat(table.president().status().storage().stateDiffers()).isTrue();
+    }
+
+    @Test
+    void aRepairByTheNextPresidentLeavesNoAlarm() {
+        var first = table.president().status().self();
+        loseState(table.others(table.president()).getFirst().status().self().number());
+        work(first.number());
+        table.kill(first);
+
+        table.lose(message -> false);
+        table.advance(Duration.ofSeconds(15));
+
+        assertThat(table.all()).noneMatch(node -> node.status().storage().stateDiffers());
+    }
+
     /** The voter that differed is repaired by then. */
     @Test
     void aDifferenceThatAMajorityHasSettledIsNotReportedAgain() {

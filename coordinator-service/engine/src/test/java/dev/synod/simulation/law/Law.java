@@ -38,7 +38,7 @@ public enum Law {
     FRESH("an answer contains everything that was answered before it was asked for"),
     LINEARIZABLE("each answer is right at one instant between question and answer, in an order that all answers share"),
     TTL_KEPT("a session that was kept alive in time is not expired"),
-    ENDS_IN_TIME("a session whose client is gone ends soon after its time to live, if a president stays for a second"),
+    ENDS_IN_TIME("a session whose client is gone ends soon after its time to live, if a president stays for 2 s"),
     GIVES_UP_FIRST("a client that counts its time to live from the sending has given up before another is granted"),
     ANSWERED("every request is answered within its time"),
     SHORT_TURNS("no turn waits for the disk again and again, however slow that is: clocks must ring"),

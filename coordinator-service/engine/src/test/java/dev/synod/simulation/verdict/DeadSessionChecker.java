@@ -20,7 +20,7 @@ import java.util.Set;
  * A session that nobody renews ends within its time to live and {@link #BOUND}, and somewhat later if many others end
  * at the same time. That is counted from its last sign of life, from the last disorderly change of president, or from
  * the last time that no command was chosen for a while. An orderly change without recorded ages is forgiven a few
- * times, because messages get lost. Law: ENDS_IN_TIME.
+ * times, because messages get lost. The first 2 s of a presidency are not checked. Law: ENDS_IN_TIME.
  */
 final class DeadSessionChecker {
 

@@ -203,6 +203,14 @@ class LeaseTest {
         assertThat(run.said()).containsAnyOf("its renewal was refused: 403 forbidden", "answered 503 no-quorum");
     }
 
+    @Test
+    void aRefusalIsNamedAlsoAfterAnotherFailure() {
+        var renewals = new ArrayDeque<>(List.of(HELD, "503 {\"type\":\"urn:synod:error:no-quorum\"}", FORBIDDEN));
+        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+
+        assertThat(instance.run("lock", "e", "--ttl", "4s", "--", "sleep", "20").said()).contains("403 forbidden");
+    }
+
     /** Its program has the old token, which others refuse. */
     @Test
     void aLeadThatWasLostAndRegainedIsLost() {

@@ -84,22 +84,23 @@ abstract class RenewedLease {
 
     /** Renews the lease until it is lost, and returns the reason. */
     final String keepAlive() throws InterruptedException {
-        var firstFailure = Optional.<Exception>empty(); // the last one has too little time to say much
+        // A refusal, else the first failure: the last request has too little time to say much.
+        var cause = Optional.<Exception>empty();
         while (left().isPositive()) {
             try {
                 var lost = renewWhenDue();
                 if (lost.isPresent()) {
                     return lost.get();
                 }
-                firstFailure = Optional.empty();
+                cause = Optional.empty();
             } catch (InterruptedIOException stopped) {
                 throw new InterruptedException(stopped.getMessage());
             } catch (IOException | RefusedException failed) {
-                firstFailure = Optional.of(firstFailure.orElse(failed));
+                cause = Optional.of(failed instanceof RefusedException ? failed : cause.orElse(failed));
                 pause(shortest(left(), BETWEEN_TRIES));
             }
         }
-        return firstFailure.map(RenewedLease::whyNotRenewed).orElse(NOT_RENEWED);
+        return cause.map(RenewedLease::whyNotRenewed).orElse(NOT_RENEWED);
     }
 
     private static String whyNotRenewed(Exception failure) {
