@@ -31,6 +31,7 @@ class LeaseTest {
 
     private static final String HELD = "{\"state\":\"held\",\"fencingToken\":5}";
     private static final String FORBIDDEN = "403 {\"type\":\"urn:synod:error:forbidden\"}";
+    private static final String NO_QUORUM = "503 {\"type\":\"urn:synod:error:no-quorum\"}";
 
     private final FakeInstance instance = new FakeInstance();
     private final CountDownLatch over = new CountDownLatch(1);
@@ -169,7 +170,7 @@ class LeaseTest {
                 .formatted(term, put.substring(put.lastIndexOf('/') + 1));
     }
 
-    /** An instance ends all waits of a caller whose token or rights have changed. */
+    /** An instance ends all waits of a caller whose token or right was replaced. */
     @Test
     void aWaitThatIsRefusedOnceGoesOn() {
         var holds = first(FORBIDDEN, HELD);
@@ -193,19 +194,19 @@ class LeaseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FORBIDDEN, "503 {\"type\":\"urn:synod:error:no-quorum\"}"})
-    void aLossSaysWhyItsRenewalsFailed(String failure) {
+    @CsvSource({FORBIDDEN + ", its renewal was refused: 403 forbidden", NO_QUORUM + ", answered 503 no-quorum"})
+    void aLossSaysWhyItsRenewalsFailed(String failure, String said) {
         var renewals = first(HELD, failure);
         instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
 
         var run = instance.run("lock", "e", "--ttl", "3s", "--", "sleep", "20");
 
-        assertThat(run.said()).containsAnyOf("its renewal was refused: 403 forbidden", "answered 503 no-quorum");
+        assertThat(run.said()).contains(said);
     }
 
     @Test
     void aRefusalIsNamedAlsoAfterAnotherFailure() {
-        var renewals = new ArrayDeque<>(List.of(HELD, "503 {\"type\":\"urn:synod:error:no-quorum\"}", FORBIDDEN));
+        var renewals = new ArrayDeque<>(List.of(HELD, NO_QUORUM, FORBIDDEN));
         instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
 
         assertThat(instance.run("lock", "e", "--ttl", "4s", "--", "sleep", "20").said()).contains("403 forbidden");

@@ -2,6 +2,7 @@ package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
+import dev.synod.server.cli.http.WaitingRequest;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
@@ -81,21 +82,19 @@ public final class EventsCommand extends PrintingCommand {
     }
 
     private HttpReply nextPage(InstanceClient instance) throws IOException {
-        if (follow && after.isPresent()) {
-            var reply = instance.get(path() + "&wait=" + POLL.toSeconds() + "s", WITHIN.plus(POLL));
-            if (!reply.isDenied()) {
-                return reply;
-            }
-        }
-        return instance.get(path(), WITHIN.plus(POLL));
+        var poll = follow && after.isPresent() ? POLL : Duration.ZERO;
+        return WaitingRequest.reply(poll, wait -> instance.get(path(wait), WITHIN.plus(POLL)));
     }
 
-    private String path() {
+    private String path(Duration wait) {
         var path = new StringBuilder("/v1/topics/" + encoded(topic) + "/events?limit=1000");
         after.ifPresent(sequence -> path.append("&after=").append(sequence));
         if (!follow) {
             type.ifPresent(wanted -> path.append("&type=").append(encoded(wanted)));
             key.ifPresent(wanted -> path.append("&key=").append(encoded(wanted)));
+        }
+        if (wait.isPositive()) {
+            path.append("&wait=").append(wait.toSeconds()).append('s');
         }
         return path.toString();
     }

@@ -31,14 +31,6 @@ public record HttpReply(int status, String body) {
     }
 
     /**
-     * Whether the caller's token or rights were refused. A wait also ends in this way if one of them is replaced, so
-     * only a request that does not wait shows whether they still suffice.
-     */
-    public boolean isDenied() {
-        return status == 401 || status == 403;
-    }
-
-    /**
      * Returns this reply.
      *
      * @throws RefusedException unless it is a success

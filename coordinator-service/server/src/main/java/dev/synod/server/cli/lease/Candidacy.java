@@ -2,6 +2,7 @@ package dev.synod.server.cli.lease;
 
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
+import dev.synod.server.cli.http.WaitingRequest;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -103,10 +104,8 @@ final class Candidacy extends RenewedLease {
     /** Returns the election after its next change of leadership, or after {@code wait}. */
     private JsonNode look(Duration wait, Duration within) throws IOException {
         var path = election + "?afterPosition=" + position + "&wait=";
-        var reply = HedgedRequest.firstReply(wait, within, (poll, left) -> {
-            var answer = instance().get(path + poll.toMillis() + "ms", left);
-            return answer.isDenied() && poll.isPositive() ? instance().get(path + "0ms", left) : answer;
-        });
+        var reply = HedgedRequest.firstReply(wait, within, (poll, left) ->
+                WaitingRequest.reply(poll, asked -> instance().get(path + asked.toMillis() + "ms", left)));
         var now = settled(reply).json();
         position = now.path("position").asLong();
         obstacle = leader(now) + " leads";

@@ -2,6 +2,7 @@ package dev.synod.server.cli.lease;
 
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
+import dev.synod.server.cli.http.WaitingRequest;
 import dev.synod.server.cli.output.Age;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -59,10 +60,7 @@ final class LockHold extends RenewedLease {
     private JsonNode ask(Duration left) throws IOException, InterruptedException {
         var poll = poll(left);
         boolean stays = left.compareTo(poll) > 0;
-        var reply = put(poll, stays);
-        if (reply.isDenied() && poll.isPositive()) {
-            reply = put(Duration.ZERO, stays);
-        }
+        var reply = WaitingRequest.reply(poll, wait -> put(wait, stays));
         if (reply.status() == 409 || reply.status() == 410) {
             obstacle = holders(reply);
             pause(shortest(left, BETWEEN_TRIES));
