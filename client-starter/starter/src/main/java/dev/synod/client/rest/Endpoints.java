@@ -154,6 +154,11 @@ final class Endpoints {
         private boolean wasDenied;
         private @Nullable SynodException last;
 
+        /** A 401 in this round. It ends the request unless another coordinator may know the caller. */
+        private SynodException.@Nullable Refused unknownCaller;
+
+        private boolean mayBeKnown;
+
         /** The last attempt that may have taken effect. */
         private Optional<SynodException.UnknownOutcome> open = Optional.empty();
 
@@ -189,6 +194,8 @@ final class Endpoints {
         /** Sends the request to each coordinator once. If none settles it, throws the last failure. */
         private HttpAnswer once() {
             var pause = Duration.ZERO;
+            unknownCaller = null;
+            mayBeKnown = false;
             int usual = preferred;
             // A further keep-alive is sent because the first one takes long.
             int first = request.isKeepAlive() && endpoints.get(usual).hasUnansweredKeepAlive() ? usual + 1 : usual;
@@ -214,6 +221,9 @@ final class Endpoints {
                     open = Optional.of(unknown);
                 }
             }
+            if (unknownCaller != null && !mayBeKnown && open.isEmpty()) {
+                throw unknownCaller;
+            }
             throw end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
         }
 
@@ -236,6 +246,7 @@ final class Endpoints {
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */
         private SynodException unsettled(SynodException.Refused answer) {
             var type = answer.type();
+            mayBeKnown |= type != ProblemType.UNAUTHENTICATED;
             if (type == ProblemType.OVERLOADED) {
                 warnOfOverload(answer);
             }
@@ -252,6 +263,10 @@ final class Endpoints {
             if (isDenied && request.mayWait() && !wasDenied) {
                 wasDenied = true;
                 return refused; // the credentials or the rights may have changed during the wait
+            }
+            if (type == ProblemType.UNAUTHENTICATED) {
+                unknownCaller = refused; // its callers file may be older than that of the others
+                return refused;
             }
             int status = refused.problem().status();
             if (status < 500 && status != ProblemType.TOO_MANY_REQUESTS.status()) {

@@ -307,6 +307,21 @@ class RestSynodClientTest {
         assertThat(targets).hasSize(8);
     }
 
+    /** The callers file of one node may be older than that of the others. */
+    @Test
+    void aCallerThatOneCoordinatorDoesNotKnowAsksTheOthers() {
+        var address = settings().endpoints().get(0);
+        var unknown = problem(ProblemType.UNAUTHENTICATED);
+        script.addAll(List.of(unknown, problem(ProblemType.NO_QUORUM), unknown, page(1, 1), unknown, unknown));
+        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)))) {
+            assertThat(client.events("orders", 0, Duration.ZERO)).hasSize(1);
+            assertThatThrownBy(() -> client.events("orders", 0, Duration.ZERO))
+                    .isInstanceOf(SynodException.Refused.class);
+        }
+
+        assertThat(targets).hasSize(6);
+    }
+
     /** The first request may have been granted: nobody may take the second's 401 for a no to both. */
     @Test
     void aCallerThatIsRefusedAfterAnUnknownOutcomeDoesNotKnowItEither() {
