@@ -36,6 +36,11 @@ import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
+import org.springframework.security.oauth2.core.OAuth2ErrorCodes;
+import org.springframework.security.oauth2.core.OAuth2TokenValidator;
+import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
+import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtTypeValidator;
 import org.springframework.security.web.AuthenticationEntryPoint;
@@ -85,6 +90,16 @@ class ApiSecurity {
         var types = new JwtTypeValidator("JWT", "at+jwt", "application/at+jwt");
         types.setAllowEmpty(true);
         return types;
+    }
+
+    /** Verdicts on JWTs are kept, so a later request would need no proof of the key. Source: RFC 7800, section 3.1. */
+    @Bean
+    OAuth2TokenValidator<Jwt> unboundJwts() {
+        var bound = new OAuth2Error(
+                OAuth2ErrorCodes.INVALID_TOKEN, "it is bound to a key (cnf). Use an ordinary bearer token", null);
+        return jwt -> jwt.hasClaim("cnf")
+                ? OAuth2TokenValidatorResult.failure(bound)
+                : OAuth2TokenValidatorResult.success();
     }
 
     @Bean

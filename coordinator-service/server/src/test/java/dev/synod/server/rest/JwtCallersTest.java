@@ -10,6 +10,7 @@ import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.util.X509CertUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.synod.api.ProblemType;
@@ -24,6 +25,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
@@ -148,6 +151,21 @@ class JwtCallersTest {
             token.sign(new RSASSASigner(ISSUER.getPrivate()));
 
             send("nobody", with(token.serialize(), to("/v1/locks/billing.e").GET())).is(type.getValue());
+        }
+    }
+
+    /** Its verdict is kept, so the next caller would need no certificate. Source: RFC 8705, section 3.1. */
+    @Test
+    void aJwtThatIsBoundToACertificateIsRefused() throws Exception {
+        var store = KeyStore.getInstance(directory.resolve("billing.p12").toFile(), Keystores.PASSWORD.toCharArray());
+        var certificate = (X509Certificate) store.getCertificate(store.aliases().nextElement());
+        var claims = new JWTClaimsSet.Builder(SignedJWT.parse(jwt(ISSUER, SUBJECT, "synod", 60)).getJWTClaimsSet())
+                .claim("cnf", Map.of("x5t#S256", X509CertUtils.computeSHA256Thumbprint(certificate).toString()));
+        var token = new SignedJWT(new JWSHeader(JWSAlgorithm.RS256), claims.build());
+        token.sign(new RSASSASigner(ISSUER.getPrivate()));
+
+        for (var key : new String[] {"billing", "nobody"}) {
+            send(key, with(token.serialize(), acquire("billing.f"))).is(ProblemType.UNAUTHENTICATED);
         }
     }
 
