@@ -4,6 +4,7 @@ server:
   port: 7171
   address: 127.0.0.1
   shutdown: graceful
+  forward-headers-strategy: none # in Kubernetes, any pod could otherwise choose its address in the audit log
   max-http-request-header-size: 16KB # room for a causal context of 2 KiB and a token; HeapLimits depends on it
   tomcat:
     max-connections: 16384 # each stream and long poll needs one; HeapLimits may lower this

@@ -31,6 +31,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
 
     private static final String STREAM = "/stream";
     private static final String FORWARDED_FOR = "X-Forwarded-For";
+    private static final int LONGEST_METHOD = 20;
     private static final int LONGEST_PATH = 500;
     private static final int LONGEST_NAME = 200;
 
@@ -67,6 +68,11 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         var audited = new AuditedResponse(request, response);
         try {
             chain.doFilter(request, ApiPaths.decoded(request).endsWith(STREAM) ? audited : response);
+        } catch (IOException | ServletException | RuntimeException failed) {
+            if (response.getStatus() < HttpServletResponse.SC_BAD_REQUEST && !response.isCommitted()) {
+                response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR); // Tomcat does so only after this
+            }
+            throw failed;
         } finally {
             audited.write();
         }
@@ -130,7 +136,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
             line.put("caller", Caller.of(request).name());
         }
         line.put("from", request.getRemoteAddr());
-        line.put("method", request.getMethod());
+        line.put("method", cut(request.getMethod(), LONGEST_METHOD));
         line.put("path", cut(request.getRequestURI(), LONGEST_PATH));
         operation(request).ifPresent(operation -> {
             line.put("operation", operation.toString());

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.server.security.AuditSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.util.unit.DataSize;
@@ -49,6 +51,13 @@ class AuditTest {
         AuditSettings auditSettings() {
             return new AuditSettings(Optional.of(FILE), true, DataSize.ofMegabytes(10), Duration.ofDays(1));
         }
+
+        @Bean
+        JwtDecoder brokenIssuer() {
+            return _ -> {
+                throw new IllegalStateException("a defect");
+            };
+        }
     }
 
     private static Path file() {
@@ -61,6 +70,7 @@ class AuditTest {
 
     @DynamicPropertySource
     static void callers(DynamicPropertyRegistry registry) {
+        registry.add("spring.main.cloud-platform", () -> "kubernetes");
         registry.add("synod.security.callers", () -> CallersUnderTest.file(
                         bearer("shop", SECRET, "sessions:open:shop*,locks:*:shop.*,topics:read:*"),
                         bearer("till", OTHER_SECRET, "locks:*:till.*"))
@@ -187,6 +197,30 @@ class AuditTest {
         http.send(with(SECRET, http.to("/v1/nothing-here").GET())).is(404);
 
         assertThat(line("/v1/nothing-here").path("caller").asString()).isEqualTo("shop");
+    }
+
+    /** In Kubernetes, Spring Boot by default believes this header from every pod. */
+    @Test
+    void aCallerCannotChooseItsAddress() {
+        http.send(with(SECRET, http.to("/v1/locks/shop.far").header("X-Forwarded-For", "203.0.113.7").GET()));
+
+        assertThat(line("/v1/locks/shop.far").path("from").asString()).isIn("127.0.0.1", "0:0:0:0:0:0:0:1");
+    }
+
+    @Test
+    void aRequestWhoseAuthenticationFailsIsNoSuccess() {
+        http.send(with("a.strange.jwt", http.to("/v1/locks/shop.failed").GET())).is(500);
+
+        var line = line("/v1/locks/shop.failed");
+        assertThat(line.path("status").intValue()).isEqualTo(500);
+        assertThat(line.path("allowed").booleanValue()).isFalse();
+    }
+
+    @Test
+    void cutsTheMethod() {
+        http.send(http.to("/v1/locks/shop.method").method("M".repeat(3_000), BodyPublishers.noBody()));
+
+        assertThat(line("/v1/locks/shop.method").path("method").asString()).hasSize(20);
     }
 
     private static JsonNode line(String path) {

@@ -8,7 +8,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -174,6 +180,53 @@ class AuditFileTest {
         file.close();
 
         assertThat(file.lost()).isEqualTo(2);
+    }
+
+    @Test
+    void beginsAsSoonAsItCan() throws IOException {
+        var obstacle = Files.writeString(directory.resolve("audit"), "");
+        try (var file = open(obstacle.resolve("audit.jsonl"), DataSize.ofMegabytes(1))) {
+            Files.delete(obstacle);
+            file.write("a");
+        }
+
+        assertThat(obstacle.resolve("audit.jsonl")).hasContent("a");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void countsEachLineThatAFullDiskRefuses() throws IOException {
+        var path = directory.resolve("audit.jsonl");
+        try (var file = open(path, DataSize.ofMegabytes(1))) {
+            Files.delete(path);
+            Files.createSymbolicLink(path, Path.of("/dev/full"));
+            for (int i = 1; i <= 5; i++) {
+                file.write("lost");
+                await().until(file::lost, Long.valueOf(i)::equals);
+            }
+            Files.delete(path);
+            file.write("a");
+        }
+
+        assertThat(path).hasContent("a");
+    }
+
+    /** As after a long stop, or after an operator has lowered the age. */
+    @Test
+    void deletesEveryFileThatIsTooOld() throws IOException {
+        var path = Files.writeString(directory.resolve("audit.jsonl"), "old");
+        Files.setLastModifiedTime(path, FileTime.from(Instant.now().minus(Duration.ofDays(60))));
+        var today = LocalDate.now(ZoneId.systemDefault());
+        for (int days : new int[] {1, 9, 100}) {
+            Files.writeString(directory.resolve("audit.jsonl." + today.minusDays(days) + ".0"), "old");
+        }
+        Files.writeString(directory.resolve("audit.jsonl.2001-01-01.0.gz"), "of somebody else");
+
+        open(path, DataSize.ofMegabytes(1)).close();
+
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder(
+                "audit.jsonl", "audit.jsonl." + today.minusDays(1) + ".0", "audit.jsonl.2001-01-01.0.gz");
+        assertThat(path).isEmptyFile();
     }
 
     @Test
