@@ -15,6 +15,7 @@ import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -46,7 +47,7 @@ public final class FenceGuard {
     /**
      * Stores a token in its guard row: from now on, no transaction with a smaller token commits. Uses a short
      * transaction of its own, so call it before the transaction of the work begins. Waits for transactions that are
-     * about to commit. If the thread has an open entity manager, it uses that connection and takes no second one.
+     * about to commit. If the thread keeps an idle connection, as with an open entity manager, it takes no second one.
      *
      * @throws StaleFencingTokenException if the row has a larger token
      */
@@ -55,11 +56,29 @@ public final class FenceGuard {
         if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
             return;
         }
-        try (var connection = dataSource.getConnection()) {
-            raise(connection, name, fencingToken);
+        try {
+            if (boundConnection() instanceof ConnectionHolder holder && isIdle(holder)) {
+                raise(holder.getConnection(), name, fencingToken);
+                return;
+            }
+            try (var connection = dataSource.getConnection()) {
+                raise(connection, name, fencingToken);
+            }
         } catch (SQLException failed) {
             throw notUpdated(name, failed);
         }
+    }
+
+    /**
+     * Under a caller with {@code SUPPORTS} or {@code NOT_SUPPORTED}, Spring keeps the connection of each query. That of
+     * a routing DataSource may lead to a standby, or to another tenant.
+     */
+    private boolean isIdle(ConnectionHolder holder) throws SQLException {
+        return !TransactionSynchronizationManager.isActualTransactionActive()
+                && holder.getConnectionHandle() != null
+                && !holder.isOpen()
+                && holder.getConnection().getAutoCommit()
+                && !dataSource.isWrapperFor(AbstractRoutingDataSource.class);
     }
 
     private void raise(Connection connection, String name, long fencingToken) {

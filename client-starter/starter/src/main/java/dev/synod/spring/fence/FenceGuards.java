@@ -15,9 +15,15 @@ import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * Finds the guard for each fenced method: the one in the database of its transactions. An application with several
@@ -29,6 +35,7 @@ public final class FenceGuards {
 
     private final ConfigurableListableBeanFactory beans;
     private final Map<Method, FenceGuard> byMethod = new ConcurrentHashMap<>();
+    private final Map<Method, Optional<TransactionTemplate>> suspensions = new ConcurrentHashMap<>();
 
     public FenceGuards(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -62,6 +69,26 @@ public final class FenceGuards {
         }
     }
 
+    /** Runs the work without the caller's transaction, if the method would suspend that to begin its own. */
+    void suspendingAsMethod(Method method, Class<?> target, Runnable work) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            work.run();
+            return;
+        }
+        suspensions.computeIfAbsent(method, one -> suspension(one, target))
+                .ifPresentOrElse(suspended -> suspended.executeWithoutResult(none -> work.run()), work);
+    }
+
+    private Optional<TransactionTemplate> suspension(Method method, Class<?> target) {
+        return attribute(method, target)
+                .filter(it -> it.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+                .flatMap(it -> manager(it, method))
+                .filter(PlatformTransactionManager.class::isInstance)
+                .map(manager -> new TransactionTemplate(
+                        (PlatformTransactionManager) manager,
+                        new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED)));
+    }
+
     private FenceGuard find(Method method, Class<?> target) {
         var guards = beans.getBeanProvider(FenceGuard.class);
         var database = database(method, target);
@@ -92,24 +119,25 @@ public final class FenceGuards {
 
     /** The DataSource of the method's transaction manager; empty if the method does not say or the manager has none. */
     private Optional<DataSource> database(Method method, Class<?> target) {
-        var attribute = beans.getBeanProvider(TransactionAttributeSource.class)
-                .getIfUnique(AnnotationTransactionAttributeSource::new)
-                .getTransactionAttribute(method, target);
-        if (attribute == null) {
-            return Optional.empty();
-        }
-        var qualifier = attribute.getQualifier();
-        var manager = qualifier == null || qualifier.isEmpty()
-                ? beans.getBeanProvider(TransactionManager.class).getIfUnique()
-                : named(qualifier, method);
-        if (manager == null) {
-            return Optional.empty();
-        }
         // Managers for JDBC and for JPA have this property, and no common type that says so.
-        var properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
-        return properties.isReadableProperty("dataSource")
-                ? Optional.ofNullable((DataSource) properties.getPropertyValue("dataSource"))
-                : Optional.empty();
+        return attribute(method, target)
+                .flatMap(it -> manager(it, method))
+                .map(PropertyAccessorFactory::forBeanPropertyAccess)
+                .filter(properties -> properties.isReadableProperty("dataSource"))
+                .map(properties -> (DataSource) properties.getPropertyValue("dataSource"));
+    }
+
+    private Optional<TransactionAttribute> attribute(Method method, Class<?> target) {
+        return Optional.ofNullable(beans.getBeanProvider(TransactionAttributeSource.class)
+                .getIfUnique(AnnotationTransactionAttributeSource::new)
+                .getTransactionAttribute(method, target));
+    }
+
+    private Optional<TransactionManager> manager(TransactionAttribute attribute, Method method) {
+        var qualifier = attribute.getQualifier();
+        return qualifier == null || qualifier.isEmpty()
+                ? Optional.ofNullable(beans.getBeanProvider(TransactionManager.class).getIfUnique())
+                : Optional.of(named(qualifier, method));
     }
 
     private TransactionManager named(String qualifier, Method method) {

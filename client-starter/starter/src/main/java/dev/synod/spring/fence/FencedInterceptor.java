@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Intercepts methods with {@link Fenced}: one interceptor is outside the transaction, one inside. */
 public sealed interface FencedInterceptor extends FencingAdvice {
 
-    /** Updates the guard row before the transaction begins. In an active transaction, the inner interceptor does it. */
+    /** Updates the guard row before the transaction begins. If the call joins one, the inner interceptor does it. */
     static FencedInterceptor outside(FenceGuards guards, AnnotationTexts texts) {
         return new Outside(guards, new FencedNames(texts));
     }
@@ -68,13 +68,16 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             lease.requireValid();
             CurrentLease.requireEnclosingValid();
             var method = method(call);
-            var ofCaller = guards.of(method, type(call)).boundConnection();
-            ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, ofCaller);
-            // While the thread's transaction is read-only, a routing DataSource may choose a standby.
-            if ((ofCaller == null && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
-                    || !TransactionSynchronizationManager.isActualTransactionActive()) {
-                explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
-            }
+            var guard = guards.of(method, type(call));
+            ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, guard.boundConnection());
+            guards.suspendingAsMethod(method, type(call), () -> {
+                // While the thread's transaction is read-only, a routing DataSource may choose a standby.
+                if ((guard.boundConnection() == null
+                                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
+                        || !TransactionSynchronizationManager.isActualTransactionActive()) {
+                    explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
+                }
+            });
             return call.proceed();
         }
 

@@ -4,6 +4,8 @@ import java.sql.DatabaseMetaData;
 import java.util.List;
 import java.util.Locale;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
@@ -13,6 +15,8 @@ import org.springframework.jdbc.support.MetaDataAccessException;
 
 /** Creates one of Synod's tables if it is missing. Does nothing in a database for which there is no script. */
 public final class TableInitializer extends DataSourceScriptDatabaseInitializer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TableInitializer.class);
 
     /** @param folder the scripts' folder: {@code fence} or {@code listener} */
     public TableInitializer(DataSource dataSource, DatabaseInitializationMode mode, String folder) {
@@ -34,18 +38,23 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
         var settings = new DatabaseInitializationSettings();
         settings.setMode(mode);
         if (mode != DatabaseInitializationMode.NEVER) {
-            var script = "optional:classpath:dev/synod/spring/" + folder + "/schema-" + product(dataSource) + ".sql";
+            var script = "optional:classpath:dev/synod/spring/" + folder + "/schema-" + product(dataSource, mode)
+                    + ".sql";
             settings.setSchemaLocations(List.of(script));
         }
         return settings;
     }
 
-    private static String product(DataSource dataSource) {
+    private static String product(DataSource dataSource, DatabaseInitializationMode mode) {
         try {
             return JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getDatabaseProductName)
                     .toLowerCase(Locale.ROOT);
         } catch (MetaDataAccessException | RuntimeException unreachable) {
             // A routing DataSource may need a tenant. The first statement on a missing table will report it.
+            if (mode == DatabaseInitializationMode.ALWAYS) {
+                LOG.warn("Synod's tables are not created, since the database does not answer. If one is missing, start"
+                        + " again when it does: {}", unreachable.getMessage());
+            }
             return "unknown";
         }
     }

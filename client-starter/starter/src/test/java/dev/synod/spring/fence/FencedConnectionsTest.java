@@ -10,6 +10,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
@@ -120,6 +121,34 @@ class FencedConnectionsTest {
         });
     }
 
+    /** Otherwise its snapshot could be older than the last commit of the holder before. */
+    @Test
+    void aNewTransactionBeginsAfterItsTokenIsStoredAlsoInsideAnotherOne() {
+        var withJpa = web.withPropertyValues("spring.datasource.hikari.maximum-pool-size=2");
+        long token = 7;
+        for (var runner : List.of(postgres, withJpa)) {
+            long next = token++;
+            runner.run(application -> {
+                var books = application.getBean(Books.class);
+
+                withToken(next, () -> books.unfenced(
+                        () -> books.readAlone(() -> assertThat(committedTokens()).containsExactly(next))));
+            });
+        }
+    }
+
+    @Test
+    void aCallerWithoutATransactionThatHasReadSomethingNeedsNoSecondConnection() {
+        postgres.withPropertyValues("spring.datasource.hikari.maximum-pool-size=1").run(application -> {
+            var books = application.getBean(Books.class);
+
+            withToken(7, () -> books.suspending(() -> {
+                new JdbcTemplate(application.getBean(DataSource.class)).execute("select 1");
+                books.write(() -> assertThat(committedTokens()).containsExactly(7L));
+            }));
+        });
+    }
+
     @Test
     void aNewTransactionCommitsAfterTheCommitOfItsCaller() {
         postgres.run(application -> {
@@ -191,6 +220,12 @@ class FencedConnectionsTest {
         @Fenced
         @Transactional(propagation = Propagation.REQUIRES_NEW)
         public void audit() {}
+
+        @Fenced
+        @Transactional(propagation = Propagation.REQUIRES_NEW, readOnly = true)
+        public void readAlone(Runnable work) {
+            work.run();
+        }
 
         @Fenced
         @Transactional(propagation = Propagation.NESTED)
