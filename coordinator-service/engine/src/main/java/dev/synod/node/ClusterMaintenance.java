@@ -457,6 +457,7 @@ final class ClusterMaintenance {
         var why = obstacle()
                 .or(right::obstacle)
                 .or(memory::obstacle)
+                .or(membership::wrongAddress)
                 .or(() -> replacement.obstacle(consensus.configuration()));
         return new NodeStatus.Membership(
                 consensus.configuration(), consensus.governing(), consensus.isVoter(), consensus.isSettled(),

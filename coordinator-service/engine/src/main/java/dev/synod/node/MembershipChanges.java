@@ -204,14 +204,15 @@ final class MembershipChanges {
     /**
      * Returns the configuration in which the joining member votes with its disk, and the member that it replaces is
      * removed. A voter that had never started gets its disk in the same way. Empty if nobody has caught up yet, or the
-     * node has too little heap.
+     * node has too little heap or another address.
      */
     Optional<Configuration> promotion(long at) {
         var now = consensus.configuration();
         var ready = now.joining()
                 .or(now::withoutDisk)
                 .filter(node -> !proposed && consensus.isSettled() && hasCaughtUp(node, at))
-                .filter(node -> memory.obstacle(node, observers.capacity(node)).isEmpty());
+                .filter(node -> memory.obstacle(node, observers.capacity(node)).isEmpty())
+                .filter(node -> wrongAddress(node, observers.address(node)).isEmpty());
         var voting = ready.flatMap(node -> observers.disk(node).map(disk -> {
             var changed = now.withDisk(node, disk);
             return Optional.ofNullable(now.members().get(node))
@@ -221,6 +222,22 @@ final class MembershipChanges {
         }));
         proposed |= voting.isPresent();
         return voting;
+    }
+
+    /** Says why this node gets no vote, if it was added at another address than its own. */
+    Optional<String> wrongAddress() {
+        return wrongAddress(settings.self(), settings.address());
+    }
+
+    /** Such a node learns, because it connects by itself. But as a voter, no other node might reach it. */
+    private Optional<String> wrongAddress(NodeId node, Optional<String> own) {
+        return Optional.ofNullable(consensus.configuration().members().get(node))
+                .filter(member -> !member.votes())
+                .map(Member::address)
+                .flatMap(added -> own.filter(address -> !address.equalsIgnoreCase(added))
+                        .map(address -> "it was added at " + added + ", but its own address is " + address
+                                + ". If the first is right, start node " + node + " with that synod.peer.advertised."
+                                + " Otherwise remove it, and add it with a new id and an empty data directory"));
     }
 
     /**

@@ -108,6 +108,11 @@ final class ObserverFeed {
         return Optional.ofNullable(readers.get(node)).flatMap(reader -> reader.disk);
     }
 
+    /** The address at which a reader says that others reach it. */
+    Optional<String> address(NodeId node) {
+        return Optional.ofNullable(readers.get(node)).flatMap(reader -> reader.address);
+    }
+
     /** How large a replicated state a reader can hold, in bytes; 0 if it is no reader. */
     long capacity(NodeId node) {
         return Optional.ofNullable(readers.get(node)).map(reader -> reader.capacity).orElse(0L);

@@ -81,6 +81,27 @@ class MembershipChangesTest {
         assertThat(president.status().membership().configuration().joining()).contains(new NodeId(4));
     }
 
+    /** It learns, since it connects by itself. But two such voters could not reach each other. */
+    @Test
+    void aNodeThatWasAddedAtAnotherAddressThanItsOwnDoesNotVote() {
+        var table = new Table(3);
+        var added = new NodeId(4);
+        table.startAt(added, "four:7172");
+        table.advance(Duration.ofSeconds(2));
+
+        table.wait(table.president().administer(new AdminRequest.Add(added, "four:7127"), WITHIN));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(table.president().status().membership().configuration().joining()).contains(added);
+        assertThat(table.node(4).status().membership().obstacle().orElseThrow()).contains("four:7127", "four:7172");
+
+        table.kill(added);
+        table.startAt(added, "four:7127");
+        table.advance(Duration.ofSeconds(5));
+        assertThat(table.node(4).status().membership().voting()).isTrue();
+        assertThat(table.node(4).status().membership().obstacle()).isEmpty();
+    }
+
     /** The new disk was lost too, before it could vote. Only one member can join at a time. */
     @Test
     void aReplacementTakesThePlaceOfASilentOneThatWasStillJoining() {

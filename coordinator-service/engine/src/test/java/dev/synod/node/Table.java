@@ -111,17 +111,20 @@ final class Table {
     }
 
     void start(NodeId self) {
-        start(self, Optional.empty());
+        start(self, Optional.empty(), Optional.ofNullable(Founders.addresses(voters).get(self)));
+    }
+
+    void startAt(NodeId self, String address) {
+        start(self, Optional.empty(), Optional.of(address));
     }
 
     /** Starts a new node at the address of a first member, whose place it wants. */
     void startInPlaceOf(NodeId self, NodeId lost) {
-        start(self, Optional.of(lost));
+        start(self, Optional.of(lost), Optional.ofNullable(Founders.addresses(voters).get(lost)));
     }
 
-    private void start(NodeId self, Optional<NodeId> replaces) {
+    private void start(NodeId self, Optional<NodeId> replaces, Optional<String> address) {
         var members = Founders.addresses(voters);
-        var address = Optional.ofNullable(members.get(replaces.orElse(self)));
         var own = limits.withCapacity(capacities.getOrDefault(self, limits.capacity()));
         int level = levels.getOrDefault(self, FeatureLevel.NEWEST);
         var settings = new NodeSettings(self, members, address, replaces, HEARTBEAT, PATIENCE, own, level);
