@@ -2,6 +2,7 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +127,37 @@ class SettleCommandTest {
         var run = instance.run("members", "settle", "--within=0s", "a:7172", "127.0.0.1:7172");
 
         assertThat(run.said()).contains("waiting for a president");
+        assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
+    }
+
+    /** A node that was removed while it was down still knows the old members. */
+    @Test
+    void nothingIsSettledWithoutAPresident() {
+        instance.answers("GET /v1/cluster/members", """
+                {"members":[{"id":1,"address":"a:7172","role":"voter","state":"following"}]}""");
+
+        assertThat(instance.run("members", "settle", "--within=0s", "a:7172").exitCode()).isEqualTo(77);
+    }
+
+    @Test
+    void nobodyIsRemovedForANodeOfAnotherCluster() {
+        hasMembers("following", "unreachable");
+        var asked = new AtomicInteger();
+        instance.answers("GET /v1/cluster", () -> asked.getAndIncrement() == 0
+                ? "{\"self\":7,\"clusterId\":\"synod\"}"
+                : "{\"self\":1,\"clusterId\":\"two\"}");
+
+        assertThat(settle("127.0.0.1:7172").said()).contains("synod.cluster.id=two");
+        assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
+    }
+
+    /** The cluster would refuse each change, and publish an event for each request. */
+    @Test
+    void noChangeIsAskedForWhileANamedNodeJoins() {
+        hasMembers("joining", "following");
+
+        assertThat(instance.run("members", "settle", "--within=0s", "a:7172", "b:7172").said())
+                .contains("waiting for node 2");
         assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
     }
 

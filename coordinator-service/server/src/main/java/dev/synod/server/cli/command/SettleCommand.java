@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
                     + "If the nodes are the members already, it changes nothing.",
             "",
             "A missing node must run, and its API must have the port of --url: the verb asks the node for its id. "
-                    + "It removes nobody until all missing nodes have answered. It cannot check their peer ports."
+                    + "It removes nobody until all missing nodes have answered. It cannot check their peer ports: a "
+                    + "node whose synod.peer.advertised differs gets no vote."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:these nodes are the members", "77:not settled; the message says why"})
@@ -38,6 +39,9 @@ final class SettleCommand extends InstanceCommand {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.-]+):[0-9]{1,5}");
     private static final Duration WITHIN = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(250);
+
+    /** The pause grows while nothing changes, since the cluster publishes an event for each request that it refuses. */
+    private static final int MOST_PAUSES = 12;
 
     @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "synod.peer.advertised of each node")
     private List<String> addresses = List.of();
@@ -58,7 +62,7 @@ final class SettleCommand extends InstanceCommand {
         ASKED;
 
         static Turn of(JsonNode member, JsonNode asked) {
-            if (!member.path("role").asString().equals("voter")) {
+            if (joins(member)) {
                 return JOINING;
             }
             return switch (member.path("state").asString()) {
@@ -90,6 +94,7 @@ final class SettleCommand extends InstanceCommand {
         }
         long start = System.nanoTime();
         String told = "";
+        int pauses = 0;
         while (true) {
             switch (step()) {
                 case Step.Settled(var members) -> {
@@ -101,7 +106,9 @@ final class SettleCommand extends InstanceCommand {
                 case Step.Unsettled(var why) -> {
                     if (!why.equals(told)) {
                         err().println("synod: " + why);
+                        pauses = 0;
                     }
+                    pauses = Math.min(pauses + 1, MOST_PAUSES);
                     told = why;
                 }
             }
@@ -109,7 +116,7 @@ final class SettleCommand extends InstanceCommand {
                 err().println("synod: not settled within " + within.toSeconds() + "s");
                 return ExitCode.REFUSED;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(pauses * PAUSE.toNanos());
         }
     }
 
@@ -146,8 +153,13 @@ final class SettleCommand extends InstanceCommand {
             }
         }
         var surplus = members.valueStream().filter(member -> !addresses.contains(addressOf(member))).toList();
-        if (!surplus.isEmpty() && !hasPresident(members)) {
-            return new Step.Unsettled("waiting for a president"); // without one, any member may seem down
+        if (!hasPresident(members)) { // without one, any member may seem down, and the list may be old
+            return new Step.Unsettled("waiting for a president");
+        }
+        for (var member : members) {
+            if (joins(member) && !surplus.contains(member)) { // until it votes, the cluster refuses all other changes
+                return waitingFor(member);
+            }
         }
         var removal = removeNext(instance, surplus, missing.isEmpty());
         if (removal.isPresent()) {
@@ -157,8 +169,15 @@ final class SettleCommand extends InstanceCommand {
             return add(instance, missing.firstEntry().getValue(), missing.firstEntry().getKey());
         }
         var change = reply.json().path("changes").valueStream().findFirst();
-        return change.<Step>map(it -> new Step.Unsettled("waiting for node " + it.path("id").asString()))
-                .orElseGet(() -> new Step.Settled(reply));
+        return change.map(SettleCommand::waitingFor).orElseGet(() -> new Step.Settled(reply));
+    }
+
+    private static Step waitingFor(JsonNode node) {
+        return new Step.Unsettled("waiting for node " + node.path("id").asString());
+    }
+
+    private static boolean joins(JsonNode member) {
+        return !member.path("role").asString().equals("voter");
     }
 
     private static boolean hasPresident(JsonNode members) {
@@ -190,12 +209,21 @@ final class SettleCommand extends InstanceCommand {
     /**
      * Asks a node for its id. A mistyped address must be noticed before a member is removed, which cannot be undone.
      *
-     * @throws IOException if the node does not tell its id, or if that is a member's
+     * @throws IOException if the node does not tell its id, or if that is a member's, or of another cluster
      */
     private static int newId(InstanceClient instance, String address, JsonNode members) throws IOException {
         var there = instance.at(address).get("/v1/cluster", WITHIN);
         if (!there.ok()) {
             throw new IOException(address + " answered " + there.summary());
+        }
+        var here = instance.get("/v1/cluster", WITHIN);
+        if (!here.ok()) {
+            throw new IOException(here.summary());
+        }
+        var cluster = here.json().path("clusterId");
+        if (!there.json().path("clusterId").equals(cluster)) {
+            throw new IOException(address + " belongs to the cluster " + there.json().path("clusterId")
+                    + ". Start a new node there with synod.cluster.id=" + cluster.asString());
         }
         int id = there.json().path("self").asInt();
         for (var member : members) {
