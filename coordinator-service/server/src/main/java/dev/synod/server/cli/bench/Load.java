@@ -104,7 +104,7 @@ final class Load {
             var reply = request.send();
             isSuccess = measured.answered(reply, time.nanos() - since);
         } catch (IOException unanswered) {
-            measured.failed(unanswered);
+            measured.failed(unanswered, time.nanos() - since);
         }
         if (!isSuccess) {
             time.waitUntil(time.nanos() + PAUSE);

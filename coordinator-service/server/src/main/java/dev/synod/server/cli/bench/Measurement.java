@@ -11,8 +11,12 @@ final class Measurement {
     /** The outcome is unknown, so this is a failure and no refusal. */
     private static final int UNKNOWN = 504;
 
+    /** A request without success counts in the times if it took so long. A quick refusal would improve them. */
+    private static final long SLOW_NANOS = 1_000_000_000;
+
     private final Histogram latencies = new Histogram(2);
     private double perSecond;
+    private long succeeded;
     private long refused;
     private long failed;
     private long unsent;
@@ -21,8 +25,10 @@ final class Measurement {
     /** Counts an answer, and returns whether it was a success. */
     boolean answered(HttpReply reply, long nanos) {
         if (reply.ok()) {
+            succeeded++;
             latencies.recordValue(Math.max(0, nanos));
         } else {
+            recordIfSlow(nanos);
             refused += reply.status() == UNKNOWN ? 0 : 1;
             failed += reply.status() == UNKNOWN ? 1 : 0;
             firstProblem = firstProblem.or(() -> Optional.of(reply.summary()));
@@ -31,9 +37,16 @@ final class Measurement {
     }
 
     /** Counts a request that got no answer. */
-    void failed(IOException unanswered) {
+    void failed(IOException unanswered, long nanos) {
+        recordIfSlow(nanos);
         failed++;
         firstProblem = firstProblem.or(() -> Optional.of("no answer: " + unanswered.getMessage()));
+    }
+
+    private void recordIfSlow(long nanos) {
+        if (nanos >= SLOW_NANOS) {
+            latencies.recordValue(nanos);
+        }
     }
 
     /** Counts a request that was due so long ago and will not be sent. It would have taken even longer. */
@@ -51,6 +64,7 @@ final class Measurement {
     void add(Measurement other) {
         latencies.add(other.latencies);
         perSecond += other.perSecond;
+        succeeded += other.succeeded;
         refused += other.refused;
         failed += other.failed;
         unsent += other.unsent;
@@ -58,7 +72,7 @@ final class Measurement {
     }
 
     long succeeded() {
-        return latencies.getTotalCount() - unsent;
+        return succeeded;
     }
 
     double perSecond() {

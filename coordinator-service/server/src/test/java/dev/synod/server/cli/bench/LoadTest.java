@@ -82,6 +82,18 @@ class LoadTest {
         assertThat(steady.failed() + steady.unsent()).isEqualTo(20_000);
     }
 
+    /** Otherwise the times would hide a pause that is longer than the requests' time limit. */
+    @Test
+    void aRequestThatFailsLateCountsAsSlow() {
+        var steady = new Load(LASTS, time).openLoop(0.1, () -> {
+            time.nanos += 5_000 * MILLISECOND;
+            return new HttpReply(504, "");
+        });
+
+        assertThat(steady.millis(100)).isGreaterThan(4_900);
+        assertThat(steady.succeeded()).isZero();
+    }
+
     @Test
     void refusedAndFailedRequestsAreCountedApart() {
         var most = new Load(LASTS, time).closedLoop(() -> {

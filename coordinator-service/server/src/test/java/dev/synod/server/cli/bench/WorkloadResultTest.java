@@ -17,7 +17,7 @@ class WorkloadResultTest {
     @Test
     void aSteadyLoadWithoutSuccessHasNoTimes() {
         most.answered(new HttpReply(204, ""), 1_000_000);
-        steady.failed(new IOException("closed"));
+        steady.failed(new IOException("closed"), 1_000_000);
 
         assertThat(result.isMeasured()).isFalse();
         assertThat(result.row().split("\\s+")).containsExactly("locks", "0", "7", "-", "-", "-", "-", "-", "0", "1");
