@@ -31,9 +31,12 @@ final class ArchiveDatabase implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration ANSWER = Duration.ofSeconds(30);
 
-    /** Ends transactions of a process that was suspended, so that they cannot block the process that takes over. */
+    /**
+     * Ends transactions of a process that was suspended, so that they cannot block the process that takes over. Also
+     * ends a query before {@link #ANSWER} is over: it would otherwise go on after its connection is closed.
+     */
     private static final String AT_FIRST = "set idle_in_transaction_session_timeout = '10s';"
-            + " set lock_timeout = '20s'; set synchronous_commit = 'on'";
+            + " set lock_timeout = '20s'; set statement_timeout = '28s'; set synchronous_commit = 'on'";
 
     private static final Schema SCHEMA = new Schema(
             "archive", List.of(EventRow.class, ProgressRow.class), Archive.LARGEST, Schema.Reads.AS_IT_IS);
@@ -56,16 +59,25 @@ final class ArchiveDatabase implements AutoCloseable {
     static ArchiveDatabase open(ArchiveSettings settings) {
         var pool = pool(settings);
         try {
-            switch (settings.kind()) {
-                case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
-                case SHARED -> requireUtf8(new JdbcTemplate(pool));
-            }
-            RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
+            createTables(settings, pool);
             return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA));
         } catch (RuntimeException | Error failed) {
             pool.close();
             throw failed;
         }
+    }
+
+    private static void createTables(ArchiveSettings settings, HikariDataSource pool) {
+        switch (settings.kind()) {
+            case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
+            case SHARED -> requireUtf8(new JdbcTemplate(pool));
+        }
+        RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
+    }
+
+    /** Creates the tables again, if the database has lost all of them. */
+    void createTables() {
+        createTables(settings, pool);
     }
 
     /** H2 creates tables outside of transactions. After a crash in between, Flyway would refuse the file for good. */

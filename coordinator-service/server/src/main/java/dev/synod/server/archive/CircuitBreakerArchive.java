@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An archive whose database may be slow or unavailable. If the database fails, a circuit breaker refuses further calls
- * at once, so that nothing waits for it. After a while it lets one call try again.
+ * at once, so that nothing waits for it. After a while it lets the writer try again.
  */
 public final class CircuitBreakerArchive implements EventArchive, AutoCloseable {
 
@@ -93,7 +93,17 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
      * @throws ArchiveUnavailableException if the database fails; the outcome of a transaction is then unknown
      */
     <T> T use(Function<Archive, T> work) {
-        return guarded(() -> work.apply(opened()));
+        return guarded(() -> {
+            var open = opened();
+            try {
+                return work.apply(open);
+            } catch (RuntimeException failed) {
+                if (SqlStates.tellsOf(failed, SqlStates.UNDEFINED_TABLE)) {
+                    open.createTables(); // for the next attempt
+                }
+                throw failed;
+            }
+        });
     }
 
     /**
@@ -146,12 +156,14 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
 
     /** Leaves a connection to the writer. A reader that waits in vain does not count as a failure of the database. */
     private void awaitTurn() {
+        if (!isBreakerClosed()) { // a slow query must not be the one call that tries again
+            throw new ArchiveUnavailableException("the archive's database failed, so readers must wait until it works");
+        }
         if (readers.getQueueLength() >= MOST_WAITING) {
             throw new ArchiveUnavailableException("too many readers wait for the archive");
         }
-        long patience = isBreakerClosed() ? ArchiveDatabase.PATIENCE.toMillis() : 0;
         try {
-            if (!readers.tryAcquire(patience, TimeUnit.MILLISECONDS)) {
+            if (!readers.tryAcquire(ArchiveDatabase.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new ArchiveUnavailableException("the archive has too many readers");
             }
         } catch (InterruptedException interrupted) {

@@ -9,6 +9,7 @@ public final class SqlStates {
 
     public static final String DISK_FULL = "53100";
     public static final String READ_ONLY = "25006";
+    public static final String UNDEFINED_TABLE = "42P01";
 
     private SqlStates() {}
 

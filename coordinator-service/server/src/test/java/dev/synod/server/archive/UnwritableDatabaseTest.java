@@ -102,6 +102,28 @@ class UnwritableDatabaseTest {
         Await.until("they are back", SOON, () -> database.ask("select 1 from synod_archive_event").size() == 5);
     }
 
+    /** As when the database has lost its volume. */
+    @Test
+    void lostTablesAreCreatedAgain() {
+        database.execute("drop schema public cascade; create schema public");
+        source.applied = 10;
+
+        awaitCatchUp();
+        assertThat(database.ask("select 1 from synod_archive_event")).hasSize(10);
+    }
+
+    /** A reader's query may take long, and the writer would have to wait for it. */
+    @Test
+    void afterAFailureOnlyTheWriterTriesAgain() {
+        try (var alone = new CircuitBreakerArchive(settings, Story::json)) {
+            alone.resume(source.disks().orElseThrow(), ArchiveStatus.Duty.ANOTHERS);
+            assertThatThrownBy(() -> alone.ask(_ -> database.ask("select from nowhere")))
+                    .isInstanceOf(ArchiveUnavailableException.class);
+
+            assertThatThrownBy(() -> alone.ask(_ -> 1)).hasMessageContaining("readers must wait until it works");
+        }
+    }
+
     @Test
     void aFailureThatReadersOfAFollowerFoundEndsWithoutAReader() {
         source.presiding = Optional.empty();
