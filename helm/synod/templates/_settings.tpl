@@ -37,8 +37,14 @@
 {{ include "synod.bundle" (list "PEER" (ternary "/etc/synod/peer" "/etc/synod/peer/$(POD_NAME)" (eq .Values.tls.source "cert-manager"))) }}
 {{- end }}
 {{- range $name, $value := .Values.settings }}
-- {name: {{ $name | replace "." "_" | replace "-" "" | upper }}, value: {{ $value | toString | quote }}}
+{{ include "synod.setting" (list $name $value) }}
 {{- end }}
+{{- end -}}
+
+{{/* One of the values' settings. Helm reads numbers as floats, and would write a million as 1e+06. */}}
+{{- define "synod.setting" -}}
+{{- $value := ternary (last . | int64) (last .) (kindIs "float64" (last .)) -}}
+- {name: {{ first . | replace "." "_" | replace "-" "" | upper }}, value: {{ $value | toString | quote }}}
 {{- end -}}
 
 {{- define "synod.credentials" -}}

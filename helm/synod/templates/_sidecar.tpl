@@ -32,7 +32,7 @@ initContainers:
       {{- end }}
       {{- range $name, $value := $.Values.settings }}
       {{- if hasPrefix "synod.consensus." $name }}
-      - {name: {{ $name | replace "." "_" | replace "-" "" | upper }}, value: {{ $value | toString | quote }}}
+      {{ include "synod.setting" (list $name $value) }}
       {{- end }}
       {{- end }}
     ports:

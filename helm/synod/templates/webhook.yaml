@@ -104,7 +104,7 @@ webhooks:
   - name: sidecars.synod.dev
     admissionReviewVersions: [v1]
     clientConfig:
-      service: {name: {{ $name }}, namespace: {{ .Release.Namespace }}, path: /inject}
+      service: {name: {{ $name }}, namespace: {{ .Release.Namespace | quote }}, path: /inject}
       {{- with .Values.sidecars.webhook.authority }}
       caBundle: {{ b64enc . }}
       {{- end }}

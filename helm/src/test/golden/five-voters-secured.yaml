@@ -308,6 +308,7 @@ spec:
             - {name: SPRING_SSL_BUNDLE_PEM_PEER_RELOADONUPDATE, value: "true"}
             - {name: SERVER_SSL_CLIENTAUTH, value: "want"}
             - {name: SYNOD_CONSENSUS_PATIENCE, value: "1s"}
+            - {name: SYNOD_EVENTS_PERTOPIC, value: "1000000"}
           ports:
             - {name: api, containerPort: 7171}
             - {name: peers, containerPort: 7172}

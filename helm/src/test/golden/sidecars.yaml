@@ -815,7 +815,7 @@ webhooks:
   - name: sidecars.synod.dev
     admissionReviewVersions: [v1]
     clientConfig:
-      service: {name: synod-webhook, namespace: shop, path: /inject}
+      service: {name: synod-webhook, namespace: "shop", path: /inject}
     rules:
       - {operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods], scope: Namespaced}
     # The API server calls the webhook for these pods only.

@@ -21,4 +21,5 @@ archive:
   secret: synod-archive
 settings:
   synod.consensus.patience: 1s
+  synod.events.per-topic: 1000000
   server.ssl.client-auth: want
