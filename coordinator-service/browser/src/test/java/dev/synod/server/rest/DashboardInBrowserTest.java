@@ -100,6 +100,18 @@ class DashboardInBrowserTest {
         assertThat(page.getByText("only a voter sees whether the other voters work")).isVisible();
     }
 
+    /** A follower does not know whether such a node runs at all. */
+    @Test
+    void aNodeThatJoinsIsNotSaidToWork() {
+        var president = new Peer(new NodeId(1), Optional.of(Duration.ZERO), Slot.ZERO, Duration.ZERO);
+        var joining = new Peer(new NodeId(9), Optional.empty(), Slot.ZERO, Duration.ZERO);
+        coordinator.stands(ClusterTest.standing(new NodeId(2), Role.FOLLOWING, Optional.of(1), president, joining));
+
+        var page = browser.open("", Look.LIGHT);
+
+        assertThat(page.getByRole(AriaRole.HEADING).first()).hasText("Node 9 does not vote yet, and node 1 presides");
+    }
+
     @Test
     void aLockSaysWhoHasItAndWhoWaits() {
         var other = http.session();

@@ -50,7 +50,9 @@ function summary(cluster) {
   }
   const lost = members.filter((member) => isLost(member, cluster));
   const good = lost.length === 0;
-  const working = isVoter(cluster) ? `All ${members.length} nodes work` : 'This node works';
+  const joining = members.find((member) => member.role !== 'voter');
+  const working = !isVoter(cluster) ? 'This node works'
+    : joining ? `Node ${joining.id} does not vote yet` : `All ${members.length} nodes work`;
   const state = members.length === 1 ? `Node ${members[0].id} works alone` : good ? working
     : `${plural(lost.length, 'node')} of ${members.length} ${lost.length === 1 ? 'does' : 'do'} not answer`;
   return [element('span', {class: `dot ${good ? 'good' : 'bad'}`}), state,
