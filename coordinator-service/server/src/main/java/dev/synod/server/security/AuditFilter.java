@@ -69,7 +69,7 @@ public final class AuditFilter extends HttpFilter implements DirectFilter {
         try {
             chain.doFilter(request, ApiPaths.decoded(request).endsWith(STREAM) ? audited : response);
         } catch (IOException | ServletException | RuntimeException failed) {
-            if (response.getStatus() < HttpServletResponse.SC_BAD_REQUEST && !response.isCommitted()) {
+            if (response.getStatus() < HttpServletResponse.SC_BAD_REQUEST) {
                 response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR); // Tomcat does so only after this
             }
             throw failed;
