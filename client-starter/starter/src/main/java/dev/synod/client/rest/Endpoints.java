@@ -154,10 +154,11 @@ final class Endpoints {
         private boolean wasDenied;
         private @Nullable SynodException last;
 
-        /** A 401 in this round. It ends the request unless another coordinator may know the caller. */
-        private SynodException.@Nullable Refused unknownCaller;
+        /** A 401 in this round. That coordinator's callers file may be older than that of the others. */
+        private @Nullable SynodException unknownCaller;
 
-        private boolean mayBeKnown;
+        /** Another refusal in this round: that coordinator may know the caller. */
+        private @Nullable SynodException otherRefusal;
 
         /** The last attempt that may have taken effect. */
         private Optional<SynodException.UnknownOutcome> open = Optional.empty();
@@ -195,7 +196,7 @@ final class Endpoints {
         private HttpAnswer once() {
             var pause = Duration.ZERO;
             unknownCaller = null;
-            mayBeKnown = false;
+            otherRefusal = null;
             int usual = preferred;
             // A further keep-alive is sent because the first one takes long.
             int first = request.isKeepAlive() && endpoints.get(usual).hasUnansweredKeepAlive() ? usual + 1 : usual;
@@ -212,7 +213,7 @@ final class Endpoints {
                         return answer;
                     }
                     var refused = json.refusal(answer);
-                    last = refused.isPresent() ? unsettled(refused.get()) : endpoint.foreign(answer);
+                    last = refused.isPresent() ? noted(refused.get()) : endpoint.foreign(answer);
                     pause = answer.retryAfter().map(Endpoints::seconds).orElse(pause);
                 } catch (SynodException.Unavailable | SynodException.UnknownOutcome silent) {
                     last = silent;
@@ -221,10 +222,34 @@ final class Endpoints {
                     open = Optional.of(unknown);
                 }
             }
-            if (unknownCaller != null && !mayBeKnown && open.isEmpty()) {
-                throw unknownCaller;
+            throw afterRound(pause);
+        }
+
+        private SynodException noted(SynodException.Refused answer) {
+            var failure = unsettled(answer);
+            if (answer.type() == ProblemType.UNAUTHENTICATED) {
+                unknownCaller = failure;
+            } else {
+                otherRefusal = failure;
             }
-            throw end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
+            return failure;
+        }
+
+        private RuntimeException afterRound(Duration pause) {
+            if (unknownCaller == null) {
+                return end(Objects.requireNonNull(last, "the settings have at least one coordinator"), pause);
+            }
+            if (otherRefusal != null) {
+                return end(otherRefusal, pause);
+            }
+            return open.isPresent() || takeSecondChance() ? end(unknownCaller, pause) : unknownCaller;
+        }
+
+        /** True once for a request that waits: its credentials or its rights may have changed during the wait. */
+        private boolean takeSecondChance() {
+            boolean isFirst = request.mayWait() && !wasDenied;
+            wasDenied = true;
+            return isFirst;
         }
 
         private ApiRequest attempt() {
@@ -246,7 +271,6 @@ final class Endpoints {
         /** Returns the failure if a retry may help; throws it if Synod has rejected the request. */
         private SynodException unsettled(SynodException.Refused answer) {
             var type = answer.type();
-            mayBeKnown |= type != ProblemType.UNAUTHENTICATED;
             if (type == ProblemType.OVERLOADED) {
                 warnOfOverload(answer);
             }
@@ -260,12 +284,7 @@ final class Endpoints {
                 // Perhaps Synod accepted an earlier request, and the token has changed since.
                 return new SynodException.UnknownOutcome(message, refused);
             }
-            if (isDenied && request.mayWait() && !wasDenied) {
-                wasDenied = true;
-                return refused; // the credentials or the rights may have changed during the wait
-            }
-            if (type == ProblemType.UNAUTHENTICATED) {
-                unknownCaller = refused; // its callers file may be older than that of the others
+            if (type == ProblemType.UNAUTHENTICATED || (isDenied && takeSecondChance())) {
                 return refused;
             }
             int status = refused.problem().status();

@@ -53,28 +53,34 @@ public final class FenceGuard {
      */
     public void raise(String name, long fencingToken) {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
-        if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
-            return;
-        }
+        // While the thread counts as read-only, a routing DataSource may choose a standby.
+        boolean wasReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
         try {
-            if (boundConnection() instanceof ConnectionHolder holder && isIdle(holder)) {
-                raise(holder.getConnection(), name, fencingToken);
-                return;
-            }
-            try (var connection = dataSource.getConnection()) {
-                raise(connection, name, fencingToken);
-            }
+            withConnection(connection -> raise(connection, name, fencingToken));
         } catch (SQLException failed) {
             throw notUpdated(name, failed);
+        } finally {
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(wasReadOnly);
+        }
+    }
+
+    private void withConnection(Consumer<Connection> work) throws SQLException {
+        if (boundConnection() instanceof ConnectionHolder holder && isIdle(holder)) {
+            work.accept(holder.getConnection());
+        } else if (!HAS_JPA || !JpaConnection.lend(this::isIn, work)) {
+            try (var connection = dataSource.getConnection()) {
+                work.accept(connection);
+            }
         }
     }
 
     /**
-     * Under a caller with {@code SUPPORTS} or {@code NOT_SUPPORTED}, Spring keeps the connection of each query. That of
-     * a routing DataSource may lead to a standby, or to another tenant.
+     * Spring keeps the connection of a query under {@code SUPPORTS}, {@code NOT_SUPPORTED} or a transaction of another
+     * database. That of a routing DataSource may lead to a standby, or to another tenant.
      */
     private boolean isIdle(ConnectionHolder holder) throws SQLException {
-        return !TransactionSynchronizationManager.isActualTransactionActive()
+        return !JdbcTransactions.isActiveIn(dataSource)
                 && holder.getConnectionHandle() != null
                 && !holder.isOpen()
                 && holder.getConnection().getAutoCommit()
@@ -225,6 +231,11 @@ public final class FenceGuard {
     /** What Spring has bound to this thread for the database. Each transaction has another object. */
     @Nullable Object boundConnection() {
         return TransactionSynchronizationManager.getResource(dataSource);
+    }
+
+    /** Whether a call would join a transaction in its database. */
+    boolean hasTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive() && JdbcTransactions.isActiveIn(dataSource);
     }
 
     /** Whether its guard rows are in this database. */

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Intercepts methods with {@link Fenced}: one interceptor is outside the transaction, one inside. */
 public sealed interface FencedInterceptor extends FencingAdvice {
@@ -71,10 +70,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var guard = guards.of(method, type(call));
             ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, guard.boundConnection());
             guards.suspendingAsMethod(method, type(call), () -> {
-                // While the thread's transaction is read-only, a routing DataSource may choose a standby.
-                if ((guard.boundConnection() == null
-                                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly())
-                        || !TransactionSynchronizationManager.isActualTransactionActive()) {
+                if (!guard.hasTransaction()) {
                     explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
                 }
             });

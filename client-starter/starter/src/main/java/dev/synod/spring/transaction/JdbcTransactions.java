@@ -21,15 +21,25 @@ public final class JdbcTransactions {
         return holders().size() > 1;
     }
 
+    /** Whether the thread has a transaction in this database that is not suspended. */
+    public static boolean isActiveIn(DataSource database) {
+        return TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder
+                && hasTransaction(database, holder);
+    }
+
+    private static boolean hasTransaction(DataSource database, ConnectionHolder holder) {
+        boolean isOfJpa = !holder.isSynchronizedWithTransaction();
+        return isOfJpa || new Probe().hasTransactionIn(database);
+    }
+
     /** The connections that transaction managers have bound to this thread. */
     static List<ConnectionHolder> holders() {
         var holders = new ArrayList<ConnectionHolder>();
         TransactionSynchronizationManager.getResourceMap().forEach((key, resource) -> {
-            if (key instanceof DataSource database && resource instanceof ConnectionHolder holder) {
-                boolean isOfJpa = !holder.isSynchronizedWithTransaction();
-                if (isOfJpa || new Probe().hasTransactionIn(database)) {
-                    holders.add(holder);
-                }
+            if (key instanceof DataSource database
+                    && resource instanceof ConnectionHolder holder
+                    && hasTransaction(database, holder)) {
+                holders.add(holder);
             }
         });
         return holders;

@@ -322,6 +322,29 @@ class RestSynodClientTest {
         assertThat(targets).hasSize(6);
     }
 
+    @Test
+    void aRefusedWaitIsSentOnceMoreToTheSameCoordinatorToo() {
+        var address = settings().endpoints().get(0);
+        var unknown = problem(ProblemType.UNAUTHENTICATED);
+        script.addAll(List.of(unknown, unknown, page(1, 1)));
+        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)))) {
+            assertThat(client.events("orders", 0, Duration.ofSeconds(30))).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSilentCoordinatorDoesNotHideA401NorA401AnOutage() {
+        var address = settings().endpoints().get(0);
+        var unknown = problem(ProblemType.UNAUTHENTICATED);
+        script.addAll(List.of(unknown, Reply.foreign(502, ""), problem(ProblemType.NO_QUORUM), unknown));
+        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)).withPatience(Duration.ZERO))) {
+            assertThatThrownBy(() -> client.release("ledger", "h"))
+                    .isInstanceOf(SynodException.UnknownOutcome.class)
+                    .hasCauseInstanceOf(SynodException.Refused.class);
+            assertThatThrownBy(() -> client.release("ledger", "h")).isInstanceOf(SynodException.Unavailable.class);
+        }
+    }
+
     /** The first request may have been granted: nobody may take the second's 401 for a no to both. */
     @Test
     void aCallerThatIsRefusedAfterAnUnknownOutcomeDoesNotKnowItEither() {

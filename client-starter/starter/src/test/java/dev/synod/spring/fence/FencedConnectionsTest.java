@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -24,6 +28,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.context.request.ServletWebRequest;
 
 /** Does a fenced call wait for a connection or a row that its own thread has? */
@@ -137,6 +142,34 @@ class FencedConnectionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void alsoInsideATransactionOfAnotherDatabase(boolean isReadOnly) {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        other.setReadOnly(isReadOnly);
+        postgres.withPropertyValues("spring.datasource.hikari.maximum-pool-size=1").run(application -> {
+            var books = application.getBean(Books.class);
+
+            withToken(7, () -> other.executeWithoutResult(transaction -> {
+                new JdbcTemplate(application.getBean(DataSource.class)).execute("select 1");
+                books.write(() -> assertThat(committedTokens()).containsExactly(7L));
+                assertThat(TransactionSynchronizationManager.isCurrentTransactionReadOnly()).isEqualTo(isReadOnly);
+            }));
+        });
+    }
+
+    @Test
+    void anEntityManagerThatHasNoConnectionYetTakesNoSecondOne() {
+        web.run(application -> {
+            var books = application.getBean(Books.class);
+
+            inView(application, () -> withToken(7, () -> books.suspending(() -> {
+                new JdbcTemplate(application.getBean(DataSource.class)).execute("select 1");
+                books.write(() -> assertThat(committedTokens()).containsExactly(7L));
+            })));
+        });
+    }
+
     @Test
     void aCallerWithoutATransactionThatHasReadSomethingNeedsNoSecondConnection() {
         postgres.withPropertyValues("spring.datasource.hikari.maximum-pool-size=1").run(application -> {
@@ -185,12 +218,18 @@ class FencedConnectionsTest {
 
     /** As with Spring Boot's default, {@code spring.jpa.open-in-view=true}: the request keeps its connection. */
     private static void inRequest(ApplicationContext application, Runnable work) {
+        inView(application, () -> {
+            application.getBean(EntityManager.class).createNativeQuery("select 1").getSingleResult();
+            work.run();
+        });
+    }
+
+    private static void inView(ApplicationContext application, Runnable work) {
         var view = new OpenEntityManagerInViewInterceptor();
         view.setEntityManagerFactory(application.getBean(EntityManagerFactory.class));
         var request = new ServletWebRequest(new MockHttpServletRequest());
         view.preHandle(request);
         try {
-            application.getBean(EntityManager.class).createNativeQuery("select 1").getSingleResult();
             work.run();
         } finally {
             view.afterCompletion(request, null);
@@ -205,7 +244,7 @@ class FencedConnectionsTest {
     }
 
     private List<Long> committedTokens() {
-        return new JdbcTemplate(Postgres.shared())
+        return new JdbcTemplate(new DelegatingDataSource(Postgres.shared()))
                 .query("select token from synod_fence where name = ?", (row, number) -> row.getLong(1), name);
     }
 
