@@ -84,6 +84,12 @@ class SimulationTest {
         assertUnbroken(run(4_003_454));
     }
 
+    /** In this run, a node loses its disk just before the faults end. */
+    @Test
+    void theOperatorStopsNoNodeAfterTheFaultsHaveEnded() {
+        assertUnbroken(run(4_015_480));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {

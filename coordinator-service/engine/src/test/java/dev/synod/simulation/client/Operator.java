@@ -46,6 +46,7 @@ public final class Operator {
     private final Plan plan;
     private final Door door;
     private final Chance chance;
+    private final List<Machine> unnoticed = new ArrayList<>();
     private int lastNode;
     private int goal;
     private long lastRemoval = -AFTER_REMOVAL;
@@ -100,6 +101,7 @@ public final class Operator {
     public void end() {
         duty = Duty.OFF;
         door.losesNothing();
+        List.copyOf(unnoticed).forEach(this::notice); // to stop a node later would be a fault after the last one
         switchOffWhoWasRemoved(1);
         Configuration latest = world.roll().latest();
         for (Machine machine : world.present()) {
@@ -206,11 +208,18 @@ public final class Operator {
             // A first node that knows only itself would begin a cluster of its own.
             machine.configure(before -> Plan.telling(before, latest()));
             world.queue().in(20_000_000, machine::start);
-            world.queue().in(chance.around(1_500_000_000), () -> replace(machine));
+            unnoticed.add(machine);
+            world.queue().in(chance.around(1_500_000_000), () -> notice(machine));
         } else {
             replace(machine);
         }
         return true;
+    }
+
+    private void notice(Machine machine) {
+        if (unnoticed.remove(machine)) {
+            replace(machine);
+        }
     }
 
     /** What is left of the machine is another node. */
