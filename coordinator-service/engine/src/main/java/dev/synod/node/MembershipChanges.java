@@ -175,8 +175,10 @@ final class MembershipChanges {
     private Optional<Passed> underWay() {
         var joining = consensus.configuration().joining();
         if (joining.isPresent()) {
-            return Optional.of(Passed.not("node " + joining.get()
-                    + " is joining and has not caught up yet. Wait until it votes, or remove it"));
+            var why = wrongAddress(joining.get(), observers.address(joining.get()))
+                    .map(wrong -> ", but gets no vote: " + wrong)
+                    .orElse(" and has not caught up yet. Wait until it votes, or remove it");
+            return Optional.of(Passed.not("node " + joining.get() + " is joining" + why));
         }
         return proposed || !consensus.isSettled()
                 ? Optional.of(Passed.not("another change is in progress. Try again in a moment"))
@@ -236,8 +238,9 @@ final class MembershipChanges {
                 .map(Member::address)
                 .flatMap(added -> own.filter(address -> !address.equalsIgnoreCase(added))
                         .map(address -> "it was added at " + added + ", but its own address is " + address
-                                + ". If the first is right, start node " + node + " with that synod.peer.advertised."
-                                + " Otherwise remove it, and add it with a new id and an empty data directory"));
+                                + ". If the first is right, give it to node " + node + " in synod.peer.advertised or"
+                                + " synod.cluster.members. Otherwise remove that node, and add it with a new id and"
+                                + " an empty data directory"));
     }
 
     /**

@@ -94,6 +94,8 @@ class MembershipChangesTest {
 
         assertThat(table.president().status().membership().configuration().joining()).contains(added);
         assertThat(table.node(4).status().membership().obstacle().orElseThrow()).contains("four:7127", "four:7172");
+        assertThat(table.wait(table.president().administer(new AdminRequest.Remove(new NodeId(1)), WITHIN)).toString())
+                .contains("four:7127", "four:7172");
 
         table.kill(added);
         table.startAt(added, "four:7127");

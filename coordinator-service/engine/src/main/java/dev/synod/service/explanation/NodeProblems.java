@@ -62,7 +62,7 @@ public final class NodeProblems {
     private static final String CHECK_LINK = "Check the network between these two nodes, in both directions.";
 
     private static final String CATCH_UP =
-            "Wait until it has caught up. If it does not, check its network and its disk.";
+            "Wait until it has caught up. If it does not, read its log, and check its network and its disk.";
 
     private static final String ASK_IT =
             "Its disk may be new or full. Read its log, or run synod doctor --url with that node's address.";
