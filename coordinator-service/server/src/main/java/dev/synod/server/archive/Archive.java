@@ -35,11 +35,6 @@ public final class Archive implements AutoCloseable {
         return new Archive(settings.cluster(), ArchiveDatabase.open(settings), json);
     }
 
-    /** Creates the tables again, if the database has lost all of them. */
-    void createTables() {
-        database.createTables();
-    }
-
     /** Marks the archive as that of these voters, unless it is marked already. */
     void claim(VoterDisks disks) {
         database.write(() -> {

@@ -59,25 +59,16 @@ final class ArchiveDatabase implements AutoCloseable {
     static ArchiveDatabase open(ArchiveSettings settings) {
         var pool = pool(settings);
         try {
-            createTables(settings, pool);
+            switch (settings.kind()) {
+                case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
+                case SHARED -> requireUtf8(new JdbcTemplate(pool));
+            }
+            RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
             return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA));
         } catch (RuntimeException | Error failed) {
             pool.close();
             throw failed;
         }
-    }
-
-    private static void createTables(ArchiveSettings settings, HikariDataSource pool) {
-        switch (settings.kind()) {
-            case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
-            case SHARED -> requireUtf8(new JdbcTemplate(pool));
-        }
-        RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
-    }
-
-    /** Creates the tables again, if the database has lost all of them. */
-    void createTables() {
-        createTables(settings, pool);
     }
 
     /** H2 creates tables outside of transactions. After a crash in between, Flyway would refuse the file for good. */

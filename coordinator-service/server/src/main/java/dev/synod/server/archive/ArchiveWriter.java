@@ -25,6 +25,7 @@ public final class ArchiveWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveWriter.class);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration LEAVE = Duration.ofSeconds(5);
 
     /** Each update of the archived position is a decree, so updates are this far apart. */
@@ -86,12 +87,12 @@ public final class ArchiveWriter implements AutoCloseable {
             } catch (ArchiveUnavailableException unavailable) {
                 archive.stepFailed();
                 reached = Optional.empty(); // the outcome of the last transaction is unknown
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos((archive.failure().isPresent() ? AFTER_FAILURE : PAUSE).toNanos());
             } catch (RuntimeException unexpected) {
                 LOG.error("archive={} continues after an unexpected error: "
                         + "{}", archive.settings(), unexpected.toString(), unexpected);
                 reached = Optional.empty();
-                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                LockSupport.parkNanos(AFTER_FAILURE.toNanos());
             }
         }
     }

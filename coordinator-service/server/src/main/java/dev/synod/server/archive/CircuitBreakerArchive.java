@@ -41,10 +41,14 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
             .failureRateThreshold(50)
             .waitDurationInOpenState(Duration.ofSeconds(1))
             .permittedNumberOfCallsInHalfOpenState(1)
+            .recordException(failed ->
+                    !SqlStates.tellsOf(failed, SqlStates.DISK_FULL) && !SqlStates.tellsOf(failed, SqlStates.READ_ONLY))
             .build();
 
     private static final String REPAIR =
             "Repair the database at synod.archive.url; the archive then catches up by itself.";
+    private static final String RESTORE = "Restore the database at synod.archive.url, and start no node meanwhile. Or"
+            + " begin an empty archive: drop all tables named synod_archive_*, and restart one node.";
     private static final String USE_ANOTHER = "Set synod.archive.url to another database or schema, and restart the"
             + " nodes. Or move the old rows away, as docs/cluster.md describes.";
 
@@ -73,7 +77,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private volatile boolean isOwn;
     private volatile boolean isFailing;
 
-    /** The writer's failures in a row. A database with a full disk still answers reads, which close the breaker. */
+    /** The writer's failures in a row. If the database only refuses writes, the breaker stays closed for readers. */
     private long failedSteps;
 
     /** Does not connect yet. */
@@ -93,17 +97,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
      * @throws ArchiveUnavailableException if the database fails; the outcome of a transaction is then unknown
      */
     <T> T use(Function<Archive, T> work) {
-        return guarded(() -> {
-            var open = opened();
-            try {
-                return work.apply(open);
-            } catch (RuntimeException failed) {
-                if (SqlStates.tellsOf(failed, SqlStates.UNDEFINED_TABLE)) {
-                    open.createTables(); // for the next attempt
-                }
-                throw failed;
-            }
-        });
+        return guarded(() -> work.apply(opened()));
     }
 
     /**
@@ -235,10 +229,16 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         try {
             return work.get();
         } catch (RuntimeException failed) {
-            var remedy = failed instanceof UnfitDatabaseException unfit ? unfit.remedy() : REPAIR;
-            failure = Optional.of(new Failure(SqlStates.reason(failed), remedy));
+            failure = Optional.of(new Failure(SqlStates.reason(failed), remedy(failed)));
             throw failed;
         }
+    }
+
+    private static String remedy(RuntimeException failed) {
+        if (failed instanceof UnfitDatabaseException unfit) {
+            return unfit.remedy();
+        }
+        return SqlStates.tellsOf(failed, SqlStates.UNDEFINED_TABLE) ? RESTORE : REPAIR;
     }
 
     /** Logs one line when the database fails, and one when it works again. */

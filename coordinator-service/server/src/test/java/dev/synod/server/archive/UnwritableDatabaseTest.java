@@ -2,14 +2,17 @@ package dev.synod.server.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.service.ArchiveUnavailableException;
+import dev.synod.service.EventFilter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +62,7 @@ class UnwritableDatabaseTest {
         source.applied = 10;
         Await.until("it is refused", SOON, () ->
                 archive.failure().filter(it -> it.reason().contains("read-only")).isPresent());
+        await().atMost(SOON).ignoreException(ArchiveUnavailableException.class).until(() -> readAll().size() == 5);
 
         Postgres.shared().execute("alter database " + name + " reset default_transaction_read_only");
 
@@ -102,14 +106,15 @@ class UnwritableDatabaseTest {
         Await.until("they are back", SOON, () -> database.ask("select 1 from synod_archive_event").size() == 5);
     }
 
-    /** As when the database has lost its volume. */
+    /** An operator may be about to restore them. That would delete the only copy of events in new tables. */
     @Test
-    void lostTablesAreCreatedAgain() {
+    void lostTablesAreNotCreatedAgainAndTheRemedySaysWhatToDo() {
         database.execute("drop schema public cascade; create schema public");
         source.applied = 10;
 
-        awaitCatchUp();
-        assertThat(database.ask("select 1 from synod_archive_event")).hasSize(10);
+        Await.until("it fails", SOON, () -> archive.failure().isPresent());
+        assertThat(archive.failure().orElseThrow().remedy()).contains("Restore the database", "restart");
+        assertThat(database.ask("select 1 from pg_tables where schemaname = 'public'")).isEmpty();
     }
 
     /** A reader's query may take long, and the writer would have to wait for it. */
@@ -147,6 +152,10 @@ class UnwritableDatabaseTest {
                     .contains("no room")
                     .doesNotContain("a secret");
         }
+    }
+
+    private List<StampedEvent> readAll() {
+        return archive.ask(reader -> reader.after(Position.ZERO, EventFilter.ALL, 100));
     }
 
     private void awaitCatchUp() {
