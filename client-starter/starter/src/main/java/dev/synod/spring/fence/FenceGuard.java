@@ -15,7 +15,6 @@ import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -47,44 +46,20 @@ public final class FenceGuard {
     /**
      * Stores a token in its guard row: from now on, no transaction with a smaller token commits. Uses a short
      * transaction of its own, so call it before the transaction of the work begins. Waits for transactions that are
-     * about to commit. If the thread keeps an idle connection, as with an open entity manager, it takes no second one.
+     * about to commit. If the thread has an open entity manager, it uses that connection and takes no second one.
      *
      * @throws StaleFencingTokenException if the row has a larger token
      */
     public void raise(String name, long fencingToken) {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
-        // While the thread counts as read-only, a routing DataSource may choose a standby.
-        boolean wasReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
-        try {
-            withConnection(connection -> raise(connection, name, fencingToken));
+        if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
+            return;
+        }
+        try (var connection = dataSource.getConnection()) {
+            raise(connection, name, fencingToken);
         } catch (SQLException failed) {
             throw notUpdated(name, failed);
-        } finally {
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(wasReadOnly);
         }
-    }
-
-    private void withConnection(Consumer<Connection> work) throws SQLException {
-        if (boundConnection() instanceof ConnectionHolder holder && isIdle(holder)) {
-            work.accept(holder.getConnection());
-        } else if (!HAS_JPA || !JpaConnection.lend(this::isIn, work)) {
-            try (var connection = dataSource.getConnection()) {
-                work.accept(connection);
-            }
-        }
-    }
-
-    /**
-     * Spring keeps the connection of a query under {@code SUPPORTS}, {@code NOT_SUPPORTED} or a transaction of another
-     * database. That of a routing DataSource may lead to a standby, or to another tenant.
-     */
-    private boolean isIdle(ConnectionHolder holder) throws SQLException {
-        return !JdbcTransactions.isActiveIn(dataSource)
-                && holder.getConnectionHandle() != null
-                && !holder.isOpen()
-                && holder.getConnection().getAutoCommit()
-                && !dataSource.isWrapperFor(AbstractRoutingDataSource.class);
     }
 
     private void raise(Connection connection, String name, long fencingToken) {

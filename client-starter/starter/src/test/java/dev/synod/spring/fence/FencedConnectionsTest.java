@@ -13,7 +13,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -143,11 +143,12 @@ class FencedConnectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void alsoInsideATransactionOfAnotherDatabase(boolean isReadOnly) {
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void alsoInsideATransactionOfAnotherDatabase(boolean isReadOnly, boolean autoCommit) {
         var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
         other.setReadOnly(isReadOnly);
-        postgres.withPropertyValues("spring.datasource.hikari.maximum-pool-size=1").run(application -> {
+        var one = postgres.withPropertyValues("spring.datasource.hikari.maximum-pool-size=1");
+        one.withPropertyValues("spring.datasource.hikari.auto-commit=" + autoCommit).run(application -> {
             var books = application.getBean(Books.class);
 
             withToken(7, () -> other.executeWithoutResult(transaction -> {
