@@ -9,7 +9,7 @@
 {{/* What the pods of one kind have in common: call it with (list $ "voter"). */}}
 {{- define "synod.selector" -}}
 app.kubernetes.io/name: synod
-app.kubernetes.io/instance: {{ (first .).Release.Name }}
+app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
 app.kubernetes.io/component: {{ last . }}
 {{- end -}}
 

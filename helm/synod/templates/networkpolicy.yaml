@@ -13,7 +13,7 @@ spec:
     - ports: [{port: api}]
       from:
         # The chart's own jobs.
-        - podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .Release.Name }}}}
+        - podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .Release.Name | quote }}}}
         {{- toYaml (.Values.networkPolicy.clients | default (list (dict "podSelector" dict))) | nindent 8 }}
     - ports: [{port: peers}]
       from:

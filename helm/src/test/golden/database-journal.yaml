@@ -7,7 +7,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -17,7 +17,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
 ---
 # Source: synod/templates/serviceaccount.yaml
@@ -28,7 +28,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -43,7 +43,7 @@ metadata:
   name: synod-peers
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: peers
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -53,7 +53,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: peers, port: 7172, targetPort: peers}
@@ -67,7 +67,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -75,7 +75,7 @@ metadata:
 spec:
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: api, port: 7171, targetPort: api}
@@ -88,7 +88,7 @@ metadata:
   name: synod-test
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -153,7 +153,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -172,14 +172,14 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   template:
     metadata:
       # No labels that change with the chart's version or the number of voters: they would restart every node.
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: voter
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -203,7 +203,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: synod
-                  app.kubernetes.io/instance: synod
+                  app.kubernetes.io/instance: "synod"
                   app.kubernetes.io/component: voter
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
@@ -212,7 +212,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -220,7 +220,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
       containers:
         - name: synod
@@ -363,7 +363,7 @@ metadata:
   name: synod-settle
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -378,7 +378,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: job
     spec:
       # Nothing here asks the Kubernetes API for anything.

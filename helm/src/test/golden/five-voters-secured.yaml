@@ -7,7 +7,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -16,14 +16,14 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: api}]
       from:
         # The chart's own jobs.
-        - podSelector: {matchLabels: {app.kubernetes.io/instance: synod}}
+        - podSelector: {matchLabels: {app.kubernetes.io/instance: "synod"}}
         - podSelector:
             matchLabels:
               synod-client: "true"
@@ -32,7 +32,7 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
         # Applications with an observer beside them, in the namespaces that may have one.
         - namespaceSelector: {}
@@ -51,7 +51,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -61,7 +61,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
 ---
 # Source: synod/templates/serviceaccount.yaml
@@ -72,7 +72,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -87,7 +87,7 @@ metadata:
   name: synod-peers
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: peers
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -97,7 +97,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: peers, port: 7172, targetPort: peers}
@@ -111,7 +111,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -119,7 +119,7 @@ metadata:
 spec:
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: api, port: 7171, targetPort: api}
@@ -132,7 +132,7 @@ metadata:
   name: synod-test
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -197,7 +197,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -216,14 +216,14 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   template:
     metadata:
       # No labels that change with the chart's version or the number of voters: they would restart every node.
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: voter
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -247,7 +247,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: synod
-                  app.kubernetes.io/instance: synod
+                  app.kubernetes.io/instance: "synod"
                   app.kubernetes.io/component: voter
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
@@ -256,7 +256,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -264,7 +264,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
       containers:
         - name: synod
@@ -378,7 +378,7 @@ metadata:
   name: synod-settle
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -393,7 +393,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: job
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -453,7 +453,7 @@ metadata:
   name: synod-api
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -478,7 +478,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: metrics
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -488,7 +488,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: peers
   endpoints:
     # The operator has a label `endpoint` too, which would replace that of the requests.

@@ -6,7 +6,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -15,7 +15,7 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: webhook
   policyTypes: [Ingress]
   ingress:
@@ -32,7 +32,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -42,7 +42,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
 ---
 # Source: synod/templates/webhook.yaml
@@ -52,7 +52,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -62,7 +62,7 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: webhook
 ---
 # Source: synod/templates/serviceaccount.yaml
@@ -73,7 +73,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -88,7 +88,7 @@ metadata:
   name: synod-sidecars
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -247,7 +247,7 @@ metadata:
   name: synod-peers
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: peers
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -257,7 +257,7 @@ spec:
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: peers, port: 7172, targetPort: peers}
@@ -271,7 +271,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -279,7 +279,7 @@ metadata:
 spec:
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
   ports:
     - {name: api, port: 7171, targetPort: api}
@@ -291,7 +291,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -299,7 +299,7 @@ metadata:
 spec:
   selector:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
   ports:
     - {name: webhook, port: 443, targetPort: webhook}
@@ -312,7 +312,7 @@ metadata:
   name: synod-test
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -377,7 +377,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -389,13 +389,13 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: webhook
   template:
     metadata:
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: webhook
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -417,7 +417,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: webhook
       containers:
         - name: webhook
@@ -462,7 +462,7 @@ metadata:
   name: synod
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -481,14 +481,14 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
-      app.kubernetes.io/instance: synod
+      app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   template:
     metadata:
       # No labels that change with the chart's version or the number of voters: they would restart every node.
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: voter
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -512,7 +512,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: synod
-                  app.kubernetes.io/instance: synod
+                  app.kubernetes.io/instance: "synod"
                   app.kubernetes.io/component: voter
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
@@ -521,7 +521,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -529,7 +529,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: synod
-              app.kubernetes.io/instance: synod
+              app.kubernetes.io/instance: "synod"
               app.kubernetes.io/component: voter
       containers:
         - name: synod
@@ -635,7 +635,7 @@ metadata:
   name: synod-settle
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -650,7 +650,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: synod
+        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: job
     spec:
       # Nothing here asks the Kubernetes API for anything.
@@ -708,7 +708,7 @@ metadata:
   name: synod-api
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -732,7 +732,7 @@ metadata:
   name: synod-webhook-authority
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -752,7 +752,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -774,7 +774,7 @@ metadata:
   name: synod-webhook-beginning
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -789,7 +789,7 @@ metadata:
   name: synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
@@ -804,7 +804,7 @@ metadata:
   name: shop-synod-webhook
   labels:
     app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: synod
+    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: webhook
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm

@@ -31,14 +31,18 @@ final class Chart {
 
     /** All manifests of the release {@code synod} in the namespace {@code shop}, with more values than a scenario's. */
     static String rendered(String scenario, Map<String, ?> more) {
-        return rendered(COPY, scenario, more);
+        return rendered(COPY, "synod", scenario, more);
     }
 
-    private static String rendered(Path folder, String scenario, Map<String, ?> more) {
+    static String renderedAs(String release, String scenario) {
+        return rendered(COPY, release, scenario, Map.of());
+    }
+
+    private static String rendered(Path folder, String release, String scenario, Map<String, ?> more) {
         Cluster.isThere();
         var command = new Helm(folder)
                 .template()
-                .withName("synod")
+                .withName(release)
                 .withNamespace("shop")
                 .withKubeVersion("1.35")
                 .withValuesFile(valuesOf(scenario));
@@ -63,7 +67,7 @@ final class Chart {
         var copy = copied(Path.of("target", "notes", "synod"));
         write(copy.resolve("templates/notes.yaml"), manifest);
         var notes = requireNonNull(
-                Manifests.read(rendered(copy, scenario, Map.of())).byName().get("ConfigMap/notes"));
+                Manifests.read(rendered(copy, "synod", scenario, Map.of())).byName().get("ConfigMap/notes"));
         return requireNonNull(((ConfigMap) notes).getData().get("notes"));
     }
 

@@ -45,6 +45,14 @@ class ScenariosTest {
                 .isEqualTo(Chart.text(golden));
     }
 
+    /** YAML reads such a name as a truth value, and Kubernetes refuses that as a label. */
+    @Test
+    void aReleaseMayBeNamedLikeATruthValue() {
+        assertThat(Chart.renderedAs("on", "five-voters-secured"))
+                .contains("instance: \"on\"")
+                .doesNotContain("instance: on");
+    }
+
     /** With less than 256 MB, no pod's sidecar could start once the state was large. */
     @Test
     void aSidecarHasHeapForTheLargestState() {
