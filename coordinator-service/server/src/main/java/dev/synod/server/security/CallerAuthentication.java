@@ -186,6 +186,9 @@ final class CallerAuthentication implements AuthenticationManager {
             var errors = signedButInvalid.getErrors().stream().map(OAuth2Error::getDescription);
             logRefusal(Failure.CLAIMS, errors.collect(Collectors.joining("; ")));
             return Optional.empty();
+        } catch (ClassCastException malformed) { // Spring's check of cnf, which runs after that of the signature
+            logRefusal(Failure.CLAIMS, "a claim has the wrong type");
+            return Optional.empty();
         } catch (BadJwtException forged) { // its message may contain the token
             logRefusal(Failure.SIGNATURE, "its form, type, algorithm, key or signature is wrong. Only RS256 may be"
                     + " allowed: see spring.security.oauth2.resourceserver.jwt.jws-algorithms");

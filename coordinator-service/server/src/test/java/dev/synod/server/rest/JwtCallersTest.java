@@ -9,6 +9,8 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.util.X509CertUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -30,9 +32,12 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -166,6 +171,19 @@ class JwtCallersTest {
 
         for (var key : new String[] {"billing", "nobody"}) {
             send(key, with(token.serialize(), acquire("billing.f"))).is(ProblemType.UNAUTHENTICATED);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cnf", "sub", "aud", "exp", "nbf"})
+    void aSignedJwtWithAClaimOfTheWrongTypeIsRefused(String claim) throws Exception {
+        var claims = SignedJWT.parse(jwt(ISSUER, SUBJECT, "synod", 60)).getPayload().toJSONObject();
+        for (var wrong : List.of("text", true, List.of(1), Map.of("x5t#S256", 1))) {
+            claims.put(claim, wrong);
+            var token = new JWSObject(new JWSHeader(JWSAlgorithm.RS256), new Payload(claims));
+            token.sign(new RSASSASigner(ISSUER.getPrivate()));
+
+            send("billing", with(token.serialize(), acquire("billing.g"))).is(ProblemType.UNAUTHENTICATED);
         }
     }
 
