@@ -120,6 +120,11 @@ class RestSynodClientTest {
         return RestSettings.of(List.of(URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
     }
 
+    private RestSettings twoEndpoints() {
+        var address = settings().endpoints().get(0);
+        return RestSettings.of(List.of(address, address));
+    }
+
     private RestSynodClient client(Duration patience) {
         return new RestSynodClient(settings().withPatience(patience));
     }
@@ -310,10 +315,9 @@ class RestSynodClientTest {
     /** The callers file of one node may be older than that of the others. */
     @Test
     void aCallerThatOneCoordinatorDoesNotKnowAsksTheOthers() {
-        var address = settings().endpoints().get(0);
         var unknown = problem(ProblemType.UNAUTHENTICATED);
         script.addAll(List.of(unknown, problem(ProblemType.NO_QUORUM), unknown, page(1, 1), unknown, unknown));
-        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)))) {
+        try (var client = new RestSynodClient(twoEndpoints())) {
             assertThat(client.events("orders", 0, Duration.ZERO)).hasSize(1);
             assertThatThrownBy(() -> client.events("orders", 0, Duration.ZERO))
                     .isInstanceOf(SynodException.Refused.class);
@@ -324,20 +328,18 @@ class RestSynodClientTest {
 
     @Test
     void aRefusedWaitIsSentOnceMoreToTheSameCoordinatorToo() {
-        var address = settings().endpoints().get(0);
         var unknown = problem(ProblemType.UNAUTHENTICATED);
         script.addAll(List.of(unknown, unknown, page(1, 1)));
-        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)))) {
+        try (var client = new RestSynodClient(twoEndpoints())) {
             assertThat(client.events("orders", 0, Duration.ofSeconds(30))).hasSize(1);
         }
     }
 
     @Test
     void aSilentCoordinatorDoesNotHideA401NorA401AnOutage() {
-        var address = settings().endpoints().get(0);
         var unknown = problem(ProblemType.UNAUTHENTICATED);
         script.addAll(List.of(unknown, Reply.foreign(502, ""), problem(ProblemType.NO_QUORUM), unknown));
-        try (var client = new RestSynodClient(RestSettings.of(List.of(address, address)).withPatience(Duration.ZERO))) {
+        try (var client = new RestSynodClient(twoEndpoints().withPatience(Duration.ZERO))) {
             assertThatThrownBy(() -> client.release("ledger", "h"))
                     .isInstanceOf(SynodException.UnknownOutcome.class)
                     .hasCauseInstanceOf(SynodException.Refused.class);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -19,6 +20,8 @@ import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -57,6 +60,18 @@ class UnusedFeaturesTest {
                 .withClassLoader(new FilteredClassLoader(hidden))
                 .withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:"))
                 .run(context -> assertThat(context).getBeans(TableInitializer.class).hasSize(initializers));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"embedded, false", "always, true"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void aDatabaseThatIsDownIsReportedOnlyIfTablesWereAskedFor(String mode, boolean warns, CapturedOutput output) {
+        application
+                .withPropertyValues("synod.client.fence.initialize=" + mode)
+                .withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:postgresql://localhost:1/none"))
+                .run(context -> assertThat(context).hasNotFailed());
+
+        assertThat(output.getAll().contains("Synod's tables are not created")).isEqualTo(warns);
     }
 
     @Test
