@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
  * <p>It works with PostgreSQL, MySQL, MariaDB and H2, in transactions of JDBC or JPA. JTA is not supported.
  *
  * <p>Of several annotations, the innermost one gives the token. The method fails with {@code LeaseLostException} if the
- * lead, run or exclusive lock of another one is lost when it begins; they are not checked again at the commit. Only
- * callers in the same thread count, and none that returns a publisher or suspends.
+ * lead, run or exclusive lock of another one is known to be lost when it begins; they are not checked in the database.
+ * Only callers in the same thread count, and none that returns a publisher or suspends.
  *
  * <p>Without these annotations, the token is that of the lock which the thread acquired last through Spring
  * Integration, ShedLock or {@code java.util.concurrent.locks.Lock}. With ShedLock's annotations, set
@@ -29,6 +29,9 @@ import java.lang.annotation.Target;
  * On such a listener, the name may depend only on the parameters: it is also evaluated before the call begins. The
  * next holder also waits if the method joins a transaction while the thread has one in another DataSource. Do not
  * let it join from inside a transaction of another kind, such as MongoDB's: the last check may then be left out.
+ *
+ * <p>Other threads with the same new token wait for such a transaction too, so call fenced methods in the same order
+ * everywhere. If it rolls back, the token is not stored, and the holder before can still commit.
  *
  * <p>A read-only transaction is checked only at the beginning. Do not write in one: H2, and some settings of other
  * drivers, would let such a write commit.

@@ -1,5 +1,6 @@
 package dev.synod.spring.fence;
 
+import java.util.List;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -13,20 +14,26 @@ final class CallerScope {
      * queries to their pools, so the work needs no second one. And a routing DataSource does not choose a standby.
      */
     static void outside(Runnable work) {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
-            work.run();
-            return;
-        }
-        var suspended = TransactionSynchronizationManager.getSynchronizations();
-        boolean wasReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        boolean isSynchronized = TransactionSynchronizationManager.isSynchronizationActive();
+        List<TransactionSynchronization> suspended =
+                isSynchronized ? TransactionSynchronizationManager.getSynchronizations() : List.of();
         suspended.forEach(TransactionSynchronization::suspend);
-        TransactionSynchronizationManager.clearSynchronization();
-        TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        // These stay set after a commit. Spring would also clear them if a DataSource ran a transaction of its own.
+        boolean isActive = TransactionSynchronizationManager.isActualTransactionActive();
+        boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+        var name = TransactionSynchronizationManager.getCurrentTransactionName();
+        var isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+        TransactionSynchronizationManager.clear();
         try {
             work.run();
         } finally {
-            TransactionSynchronizationManager.setCurrentTransactionReadOnly(wasReadOnly);
-            TransactionSynchronizationManager.initSynchronization();
+            TransactionSynchronizationManager.setActualTransactionActive(isActive);
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(isReadOnly);
+            TransactionSynchronizationManager.setCurrentTransactionName(name);
+            TransactionSynchronizationManager.setCurrentTransactionIsolationLevel(isolation);
+            if (isSynchronized) {
+                TransactionSynchronizationManager.initSynchronization();
+            }
             for (var synchronization : suspended) {
                 synchronization.resume();
                 TransactionSynchronizationManager.registerSynchronization(synchronization);

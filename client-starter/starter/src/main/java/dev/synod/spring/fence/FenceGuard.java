@@ -49,8 +49,13 @@ public final class FenceGuard {
      * about to commit. If the thread has an open entity manager, it uses that connection and takes no second one.
      *
      * @throws StaleFencingTokenException if the row has a larger token
+     * @throws IllegalStateException if a transaction of this thread has locked the row against this token
      */
     public void raise(String name, long fencingToken) {
+        CallerScope.outside(() -> raiseAlone(name, fencingToken));
+    }
+
+    private void raiseAlone(String name, long fencingToken) {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
             return;

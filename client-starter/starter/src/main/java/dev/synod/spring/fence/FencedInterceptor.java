@@ -71,8 +71,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, guard.boundConnection());
             guards.suspendingAsMethod(method, type(call), () -> {
                 if (!guard.hasTransaction()) {
-                    explained(lease, () -> CallerScope.outside(
-                            () -> raise(method, type(call), call.getArguments(), lease)));
+                    explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
                 }
             });
             return call.proceed();

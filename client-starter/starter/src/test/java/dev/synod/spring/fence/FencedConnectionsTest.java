@@ -8,6 +8,8 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -23,6 +25,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -159,6 +162,62 @@ class FencedConnectionsTest {
         });
     }
 
+    /** Otherwise a later lock would be released before the commit, and listeners of the commit would not run. */
+    @Test
+    void aNameThatNeedsATransactionLeavesThatOfTheCallerActive() {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        postgres.withBean("directory", Directory.class).run(application -> withToken(7, () -> other
+                .executeWithoutResult(transaction -> {
+                    application.getBean(Books.class).writeTo(name);
+
+                    assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isTrue();
+                })));
+    }
+
+    /** As a DataSource that sends read-only transactions to a standby, it asks the thread. */
+    @Test
+    void noTokenGoesToAStandbyInOrAfterAReadOnlyTransaction() {
+        var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
+        other.setReadOnly(true);
+        var guard = new FenceGuard(new DelegatingDataSource(Postgres.shared()) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                assertThat(TransactionSynchronizationManager.isCurrentTransactionReadOnly()).isFalse();
+                return super.getConnection();
+            }
+        });
+
+        postgres.run(application -> other.executeWithoutResult(transaction -> {
+            guard.raise(name, 7);
+            afterCompletion(() -> guard.raise(name, 8));
+        }));
+
+        assertThat(committedTokens()).containsExactly(8L);
+    }
+
+    /** Its entity manager is still bound to the thread, with a read-only connection. */
+    @Test
+    void aNewTransactionCommitsAfterAReadOnlyOneOfJpa() {
+        web.withPropertyValues("spring.datasource.hikari.maximum-pool-size=2").run(application -> {
+            var reading = new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
+            reading.setReadOnly(true);
+
+            withToken(7, () -> reading.executeWithoutResult(
+                    transaction -> afterCompletion(application.getBean(Books.class)::audit)));
+
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
+    private static void afterCompletion(Runnable work) {
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                work.run();
+            }
+        });
+    }
+
     @Test
     void anEntityManagerThatHasNoConnectionYetTakesNoSecondOne() {
         web.run(application -> {
@@ -249,7 +308,19 @@ class FencedConnectionsTest {
                 .query("select token from synod_fence where name = ?", (row, number) -> row.getLong(1), name);
     }
 
+    static class Directory {
+
+        @Transactional(readOnly = true)
+        public String rowOf(String key) {
+            return key;
+        }
+    }
+
     static class Books {
+
+        @Fenced("#{@directory.rowOf(#key)}")
+        @Transactional
+        public void writeTo(String key) {}
 
         @Fenced
         @Transactional
