@@ -18,7 +18,7 @@ final class CallerScope {
         List<TransactionSynchronization> suspended =
                 isSynchronized ? TransactionSynchronizationManager.getSynchronizations() : List.of();
         suspended.forEach(TransactionSynchronization::suspend);
-        // These stay set after a commit. Spring would also clear them if a DataSource ran a transaction of its own.
+        // These stay set after a commit. Spring would also clear them if the work ran a transaction of its own.
         boolean isActive = TransactionSynchronizationManager.isActualTransactionActive();
         boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
         var name = TransactionSynchronizationManager.getCurrentTransactionName();

@@ -46,20 +46,22 @@ public final class FenceGuard {
     /**
      * Stores a token in its guard row: from now on, no transaction with a smaller token commits. Uses a short
      * transaction of its own, so call it before the transaction of the work begins. Waits for transactions that are
-     * about to commit. If the thread has an open entity manager, it uses that connection and takes no second one.
+     * about to commit. If the thread has an entity manager without a transaction, it uses that connection.
      *
      * @throws StaleFencingTokenException if the row has a larger token
      * @throws IllegalStateException if a transaction of this thread has locked the row against this token
      */
     public void raise(String name, long fencingToken) {
-        CallerScope.outside(() -> raiseAlone(name, fencingToken));
+        JpaConnection.Lender open = HAS_JPA ? JpaConnection.lender(this::isIn) : work -> false;
+        CallerScope.outside(() -> {
+            LockedRow.requireNotSuspended(dataSource, name, fencingToken);
+            if (!open.lend(connection -> raise(connection, name, fencingToken))) {
+                raiseOnNewConnection(name, fencingToken);
+            }
+        });
     }
 
-    private void raiseAlone(String name, long fencingToken) {
-        LockedRow.requireNotSuspended(dataSource, name, fencingToken);
-        if (HAS_JPA && JpaConnection.lend(this::isIn, connection -> raise(connection, name, fencingToken))) {
-            return;
-        }
+    private void raiseOnNewConnection(String name, long fencingToken) {
         try (var connection = dataSource.getConnection()) {
             raise(connection, name, fencingToken);
         } catch (SQLException failed) {

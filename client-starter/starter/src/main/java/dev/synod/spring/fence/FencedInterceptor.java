@@ -79,7 +79,8 @@ public sealed interface FencedInterceptor extends FencingAdvice {
 
         @Override
         public void raise(Method method, Class<?> target, @Nullable Object[] arguments, Lease lease) {
-            names.tokens(method, arguments, lease).forEach(guards.of(method, target)::raise);
+            // The names too: a query for one must not keep its connection in the caller's scope.
+            CallerScope.outside(() -> names.tokens(method, arguments, lease).forEach(guards.of(method, target)::raise));
         }
     }
 

@@ -21,16 +21,32 @@ final class JpaConnection {
 
     private JpaConnection() {}
 
-    /** Runs the work on that connection to this database. Returns false if there is none, or it is in a transaction. */
-    static boolean lend(Predicate<DataSource> isDatabase, Consumer<Connection> work) {
-        var idle = entityManagers(isDatabase).filter(entities -> !entities.isJoinedToTransaction()).findFirst();
-        return idle.isPresent() && lend(idle.get(), work);
+    /** Runs work on a connection that the thread has already. */
+    interface Lender {
+
+        /** Returns false, and does not run the work, if there is no connection that may write and commit. */
+        boolean lend(Consumer<Connection> work);
+    }
+
+    /** Lends the connection to this database, also if its entity manager has been suspended in between. */
+    static Lender lender(Predicate<DataSource> isDatabase) {
+        var idle = entityManagers(isDatabase).filter(JpaConnection::isIdle).findFirst();
+        return work -> idle.isPresent() && lend(idle.get(), work);
+    }
+
+    /** Not {@code isJoinedToTransaction}: Spring's proxy in a web request denies that also during a transaction. */
+    private static boolean isIdle(EntityManager entities) {
+        try {
+            return !entities.getTransaction().isActive();
+        } catch (IllegalStateException managedByJta) {
+            return false;
+        }
     }
 
     private static boolean lend(EntityManager entities, Consumer<Connection> work) {
         // The provider would wrap an exception of the work, and the caller must see a stale token as such.
         var outcome = entities.<Object, Object>callWithConnection(lent -> {
-            if (!(lent instanceof Connection connection)) {
+            if (!(lent instanceof Connection connection) || connection.isReadOnly()) {
                 return false;
             }
             try {

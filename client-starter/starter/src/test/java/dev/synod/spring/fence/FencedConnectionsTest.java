@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,47 @@ class FencedConnectionsTest {
         });
     }
 
+    /** Spring's proxy of the request's entity manager denies that it is joined to a transaction. */
+    @Test
+    void norOnThatOfAWebRequestsTransaction() {
+        web.withPropertyValues("spring.datasource.hikari.maximum-pool-size=2").run(application -> {
+            var books = application.getBean(Books.class);
+            Runnable undone = () -> books.write(() -> {
+                application.getBean(FenceGuard.class).raise(name + "-other", 7);
+                throw new IllegalArgumentException("undone");
+            });
+
+            inRequest(application, () -> assertThatThrownBy(() -> withToken(7, () -> books.unfenced(undone)))
+                    .hasMessage("undone"));
+
+            assertThat(committedTokens()).isEmpty();
+        });
+    }
+
+    @Test
+    void aNameThatIsReadWithJpaNeedsNoSecondConnection() {
+        web.run(application -> {
+            var books = application.getBean(Books.class);
+
+            withToken(7, () -> books.suspending(() -> books.writeTo(() -> {
+                read(application);
+                return name;
+            })));
+
+            assertThat(committedTokens()).containsExactly(7L);
+        });
+    }
+
+    @Test
+    void norDoesATokenThatIsStoredByHandAfterAQuery() {
+        web.run(application -> application.getBean(Books.class).suspending(() -> {
+            read(application);
+            application.getBean(FenceGuard.class).raise(name, 7);
+        }));
+
+        assertThat(committedTokens()).containsExactly(7L);
+    }
+
     @Test
     void aNewTransactionDoesNotWaitForTheRowThatItsCallerHasLocked() {
         postgres.run(application -> {
@@ -166,12 +208,16 @@ class FencedConnectionsTest {
     @Test
     void aNameThatNeedsATransactionLeavesThatOfTheCallerActive() {
         var other = new TransactionTemplate(new JdbcTransactionManager(Postgres.shared()));
-        postgres.withBean("directory", Directory.class).run(application -> withToken(7, () -> other
-                .executeWithoutResult(transaction -> {
-                    application.getBean(Books.class).writeTo(name);
+        postgres.run(application -> withToken(7, () -> other.executeWithoutResult(transaction -> {
+            var books = application.getBean(Books.class);
 
-                    assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isTrue();
-                })));
+            books.writeTo(() -> {
+                books.unfenced(() -> {});
+                return name;
+            });
+
+            assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isTrue();
+        })));
     }
 
     /** As a DataSource that sends read-only transactions to a standby, it asks the thread. */
@@ -197,7 +243,7 @@ class FencedConnectionsTest {
 
     /** Its entity manager is still bound to the thread, with a read-only connection. */
     @Test
-    void aNewTransactionCommitsAfterAReadOnlyOneOfJpa() {
+    void aTokenIsStoredAfterAReadOnlyTransactionOfJpa() {
         web.withPropertyValues("spring.datasource.hikari.maximum-pool-size=2").run(application -> {
             var reading = new TransactionTemplate(application.getBean(PlatformTransactionManager.class));
             reading.setReadOnly(true);
@@ -206,6 +252,11 @@ class FencedConnectionsTest {
                     transaction -> afterCompletion(application.getBean(Books.class)::audit)));
 
             assertThat(committedTokens()).containsExactly(7L);
+
+            reading.executeWithoutResult(
+                    transaction -> afterCompletion(() -> application.getBean(FenceGuard.class).raise(name, 8)));
+
+            assertThat(committedTokens()).containsExactly(8L);
         });
     }
 
@@ -279,9 +330,13 @@ class FencedConnectionsTest {
     /** As with Spring Boot's default, {@code spring.jpa.open-in-view=true}: the request keeps its connection. */
     private static void inRequest(ApplicationContext application, Runnable work) {
         inView(application, () -> {
-            application.getBean(EntityManager.class).createNativeQuery("select 1").getSingleResult();
+            read(application);
             work.run();
         });
+    }
+
+    private static void read(ApplicationContext application) {
+        application.getBean(EntityManager.class).createNativeQuery("select 1").getSingleResult();
     }
 
     private static void inView(ApplicationContext application, Runnable work) {
@@ -308,19 +363,11 @@ class FencedConnectionsTest {
                 .query("select token from synod_fence where name = ?", (row, number) -> row.getLong(1), name);
     }
 
-    static class Directory {
-
-        @Transactional(readOnly = true)
-        public String rowOf(String key) {
-            return key;
-        }
-    }
-
     static class Books {
 
-        @Fenced("#{@directory.rowOf(#key)}")
+        @Fenced("#{#row.get()}")
         @Transactional
-        public void writeTo(String key) {}
+        public void writeTo(Supplier<String> row) {}
 
         @Fenced
         @Transactional
