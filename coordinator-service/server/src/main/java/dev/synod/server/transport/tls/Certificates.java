@@ -53,8 +53,8 @@ public final class Certificates {
     }
 
     /**
-     * Uses these credentials for all new connections. But an expired certificate does not replace a valid one, and one
-     * that is not valid yet does so only once it is.
+     * Uses these credentials for all new connections. But a certificate that has expired, or that this node would
+     * refuse itself, does not replace a valid one. One that is not valid yet does so only once it is.
      */
     public synchronized void renew(Credentials newest) {
         version++;
@@ -70,15 +70,21 @@ public final class Certificates {
         if (isEarly(newest)) {
             LOG.warn("the new certificate is valid from {}, so peers get the old one until then. Do not restart this"
                     + " node before then", newest.start());
+        } else if (refusalOf(own).isEmpty() && refusalOf(newest).isPresent()) {
+            LOG.warn("peers get the old certificate, since they would refuse the new one. Mend that before a restart."
+                    + " They would say: this node{}", refusalOf(newest).orElse(""));
+            return;
         }
         useOnceValid(newest, version);
     }
 
     /** A chain may have an expired certificate of an authority that peers do not need. */
     private Instant expiryForPeers(Credentials credentials) {
-        return refusalOfCaller(credentials.chain().toArray(X509Certificate[]::new)).isEmpty()
-                ? credentials.expiry()
-                : credentials.expiryOfChain();
+        return refusalOf(credentials).isEmpty() ? credentials.expiry() : credentials.expiryOfChain();
+    }
+
+    private Optional<String> refusalOf(Credentials credentials) {
+        return refusalOfCaller(credentials.chain().toArray(X509Certificate[]::new));
     }
 
     /** Looks at the clock again and again, since it may be corrected meanwhile. */

@@ -69,6 +69,21 @@ class EarlyCertificateTest {
         assertThat(renewals).hasValue(0);
     }
 
+    /** Old connections would hide the mistake until they break, perhaps at all nodes. */
+    @Test
+    void itKeepsTheOldOneUntilItTrustsTheAuthorityOfTheNewOne() throws SSLException {
+        var other = new Authority("other");
+        var foreign = other.certificate("localhost");
+
+        node.renew(Authority.credentials(foreign, authority));
+
+        assertThat(presentedAfterHours(0)).isEqualTo(first.chain().getFirst());
+
+        node.renew(Authority.credentials(foreign, authority, other));
+
+        assertThat(presentedAfterHours(0)).isEqualTo(foreign.getCertificate());
+    }
+
     @ParameterizedTest(name = "peers need the intermediate: {0}")
     @ValueSource(booleans = {false, true})
     void itKeepsTheOldOneIfPeersWouldRefuseAnExpiredIntermediate(boolean isNeeded) throws SSLException {
