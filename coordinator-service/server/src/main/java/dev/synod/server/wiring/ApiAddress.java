@@ -6,13 +6,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.boot.web.server.Ssl;
+import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.core.env.Environment;
 
 /** Where the API listens, and whether it may listen there. */
 final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
+    private static final String CLIENT_AUTH = "server.ssl.client-auth";
     private static final String CALLERS = ApiSecurityConfiguration.FILE;
 
     private ApiAddress() {}
@@ -58,6 +62,23 @@ final class ApiAddress {
                     + " says who may do what. Set " + CALLERS + " to a file with the callers' rights, or set "
                     + "synod.security.open"
                     + "=true to allow everyone everything, or leave out " + ADDRESS + " to listen on loopback only");
+        }
+    }
+
+    /**
+     * Refuses to ask callers for certificates without a truststore: Java would then trust all public authorities.
+     *
+     * @throws InvalidServerSettingException which names the remedy
+     */
+    static void refuseAnyAuthority(Environment environment, SslBundles bundles) {
+        var ssl = Binder.get(environment).bindOrCreate("server.ssl", Ssl.class);
+        boolean asks = ssl.isEnabled() && Ssl.ClientAuth.map(ssl.getClientAuth(), false, true, true);
+        if (asks && WebServerSslBundle.get(ssl, bundles).getStores().getTrustStore() == null) {
+            var setting = ssl.getBundle() == null
+                    ? "server.ssl.trust-certificate"
+                    : "spring.ssl.bundle.pem." + ssl.getBundle() + ".truststore.certificate";
+            throw new InvalidServerSettingException(CLIENT_AUTH + " is set, but no setting says who signs the callers'"
+                    + " certificates. Java would accept all public authorities. Set " + setting + " to your authority");
         }
     }
 }

@@ -81,6 +81,7 @@ class NodeBeans {
 
     @Bean(destroyMethod = "")
     PeerTransport peers(OpenedJournal opened, Environment environment, SslBundles bundles) {
+        ApiAddress.refuseAnyAuthority(environment, bundles); // here, since no port is open yet
         var peer = Binder.get(environment).bindOrCreate("synod.peer", SynodServerProperties.Peer.class);
         return new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release(environment));
     }
