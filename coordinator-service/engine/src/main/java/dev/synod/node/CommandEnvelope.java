@@ -5,6 +5,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Rules;
+import dev.synod.coordination.SessionMetadata;
 import dev.synod.coordination.codec.CommandCodec;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.state.CoordinationState;
@@ -178,7 +179,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
             return tooNew(payload, FeatureLevel.NEWEST).isPresent() && decoded(payload).isEmpty()
                     ? Optional.of(new EncodedCommand(payload, 0, Optional.empty()))
                     : decoded(payload)
-                            .filter(envelope -> isPlausible(envelope.at()))
+                            .filter(envelope -> isPlausible(envelope.at()) && SessionMetadata.fits(envelope.command()))
                             .map(envelope -> of(payload, envelope.command()));
         }
 

@@ -5,6 +5,7 @@ import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.SessionMetadata;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sessions. An open session shows that a client process is alive. */
 public final class SessionService {
-
-    private static final int MOST_METADATA = 16;
-    private static final int LONGEST_METADATA = 256;
 
     private static final Listing<SessionView> SESSIONS = new Listing<>(
             (state, search) -> state::sessions,
@@ -76,16 +74,16 @@ public final class SessionService {
 
     private static Map<String, String> metadata(
             String field, Map<String, @Nullable String> given, RequestValidation fields) {
-        if (given.size() > MOST_METADATA) {
-            fields.reject(field, "must have at most " + MOST_METADATA + " entries");
+        if (given.size() > SessionMetadata.MOST_ENTRIES) {
+            fields.reject(field, "must have at most " + SessionMetadata.MOST_ENTRIES + " entries");
         }
         Map<String, String> metadata = new LinkedHashMap<>();
         given.forEach((key, value) -> {
-            fields.text(field, key, LONGEST_METADATA);
+            fields.text(field, key, SessionMetadata.LONGEST_TEXT);
             if (value == null) {
                 fields.reject(field + "." + key, "must be a string");
             } else {
-                fields.text(field + "." + key, value, LONGEST_METADATA);
+                fields.text(field + "." + key, value, SessionMetadata.LONGEST_TEXT);
                 metadata.put(key, value);
             }
         });
