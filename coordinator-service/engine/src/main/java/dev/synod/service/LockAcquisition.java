@@ -360,7 +360,9 @@ final class LockAcquisition<T> {
 
             @Override
             public Problem notFound() {
-                return Problems.of(ProblemType.NO_SUCH_HOLD, "This lock has no such hold.");
+                return Problems.of(
+                        ProblemType.NO_SUCH_HOLD,
+                        "This lock has no such hold. Holds of several locks are in /v1/holds.");
             }
         }
 

@@ -161,13 +161,12 @@ final class ElectionTable {
             return Optional.of(sessions.quotaReached());
         }
         if (candidacies >= quotas.elections().candidacies()) {
-            return Optional.of(new Outcome.QuotaReached(
-                    "limit reached: " + quotas.elections().candidacies() + " candidates in all elections"));
+            return Optional.of(new Outcome.QuotaReached("limit reached: " + quotas.elections().candidacies()
+                    + " candidates in all elections. Withdraw some."));
         }
         if (find(asked.election()).map(ElectionEntry::size).orElse(0) >= quotas.elections().candidates()) {
-            return Optional.of(new Outcome.QuotaReached(
-                    "limit reached: " + quotas.elections().candidates() + " candidates in election "
-                            + asked.election()));
+            return Optional.of(new Outcome.QuotaReached("limit reached: " + quotas.elections().candidates()
+                    + " candidates in election " + asked.election() + ". Withdraw some."));
         }
         long bytes = size(asked) + (find(asked.election()).isPresent() ? 0 : EntrySizes.election(asked.election()));
         return sessions.ownedReached(asked.owner(), session -> session.candidacies().size() + 1, "candidates")

@@ -30,6 +30,8 @@ import java.util.function.Supplier;
 /** Publishes the events of sessions, and stores the cursors of consumers. */
 final class EventPublisher {
 
+    private static final String DELETE_SOME = ". Delete some that are no longer used.";
+
     private final EventLimits bounds;
     private final SessionTable sessions;
     private final ProcessTable processes;
@@ -195,7 +197,7 @@ final class EventPublisher {
             Optional<String> limit = limitOfTopics(replaces ? Optional.empty() : session.caller());
             if (limit.isPresent()) {
                 return Optional.of(new Outcome.QuotaReached(
-                        "limit reached: " + limit.get() + ". Delete some that are no longer used."));
+                        "limit reached: " + limit.get() + DELETE_SOME));
             }
         }
         return topics.backlog().map(Outcome.BacklogFull::new);
@@ -259,11 +261,12 @@ final class EventPublisher {
         var cursor = new CursorTable.Cursor(asked.topic(), asked.consumer());
         Optional<Long> before = cursors.find(asked.topic(), asked.consumer());
         if (before.isEmpty() && cursors.count() >= bounds.cursors()) {
-            return () -> new Outcome.QuotaReached("limit reached: " + bounds.cursors() + " cursors of all topics");
+            return () -> new Outcome.QuotaReached(
+                    "limit reached: " + bounds.cursors() + " cursors of all topics" + DELETE_SOME);
         }
         if (before.isEmpty() && cursors.isFullFor(asked.topic())) {
-            return () -> new Outcome.QuotaReached(
-                    "limit reached: " + CursorTable.MOST_OF_ONE_TOPIC + " cursors of topic " + asked.topic());
+            return () -> new Outcome.QuotaReached("limit reached: " + CursorTable.MOST_OF_ONE_TOPIC
+                    + " cursors of topic " + asked.topic() + DELETE_SOME);
         }
         Optional<Outcome> refusal = before.isEmpty() ? sessions.meter().refusal(cursor.size()) : Optional.empty();
         if (refusal.isPresent()) {

@@ -38,7 +38,8 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators, Instan
     private static Optional<Outcome> refusal(Optional<JobEntry> deleted, String reached) {
         return deleted.isPresent()
                 ? Optional.empty()
-                : Optional.of(new Outcome.QuotaReached("limit reached: " + reached));
+                : Optional.of(new Outcome.QuotaReached(
+                        "limit reached: " + reached + ". Delete some that are no longer used."));
     }
 
     /** The places of the others' idle jobs count as free. */

@@ -169,12 +169,13 @@ final class LockTable {
     }
 
     Outcome holdsReached() {
-        return new Outcome.QuotaReached("limit reached: " + quotas.locks().holds() + " holds of all locks");
+        return new Outcome.QuotaReached("limit reached: " + quotas.locks().holds() + " holds of all locks."
+                + " Release some, or close the sessions that are no longer used.");
     }
 
     Outcome queueReached(LockEntry lock) {
-        return new Outcome.QuotaReached(
-                "limit reached: " + quotas.locks().waiting() + " holds that wait for lock " + lock.name());
+        return new Outcome.QuotaReached("limit reached: " + quotas.locks().waiting() + " holds that wait for lock "
+                + lock.name() + ". Try again later, or divide the work among several locks.");
     }
 
     private HoldEntry enter(Acquire asked, LockEntry lock, Transition transition) {

@@ -180,8 +180,8 @@ final class RunTable {
         Optional<RunView> oldest = makesRoom ? job.flatMap(JobEntry::forgetOldest) : Optional.empty();
         oldest.ifPresent(run -> grow(-size(run)));
         if (full && oldest.isEmpty()) {
-            return new Outcome.QuotaReached(
-                    "limit reached: " + quotas.runs().runs() + " runs of job " + asked.job() + " in progress");
+            return new Outcome.QuotaReached("limit reached: " + quotas.runs().runs() + " runs of job " + asked.job()
+                    + " in progress. Wait until one has ended, or fire the job less often.");
         }
         return begin(asked, 1, asked.maxAttempts(), transition);
     }

@@ -135,7 +135,8 @@ final class SessionTable {
     }
 
     Outcome quotaReached() {
-        return new Outcome.QuotaReached("limit reached: " + quotas.sessions().open() + " open sessions of all callers");
+        return new Outcome.QuotaReached("limit reached: " + quotas.sessions().open() + " open sessions of all callers."
+                + " Close some, or let each process use one session for all its holds.");
     }
 
     /** Returns the refusal if an open session would own more of these than one session may. */
@@ -143,8 +144,8 @@ final class SessionTable {
         int most = quotas.sessions().owned();
         return owner instanceof Owner.InSession(var id)
                 ? find(id).filter(session -> wanted.applyAsInt(session) > most)
-                        .map(session -> new Outcome.QuotaReached(
-                                "limit reached: " + most + " " + what + " of session " + id))
+                        .map(session -> new Outcome.QuotaReached("limit reached: " + most + " " + what
+                                + " of session " + id + ". End some, or open another session."))
                 : Optional.empty();
     }
 

@@ -27,9 +27,10 @@ class BoundsTest {
         private final SessionId session = play.open("p");
 
         private void assertQuota(Outcome outcome, String sentence) {
-            assertThat(outcome)
-                    .isInstanceOfSatisfying(
-                            Outcome.QuotaReached.class, reached -> assertThat(reached.what()).contains(sentence));
+            assertThat(outcome).isInstanceOfSatisfying(Outcome.QuotaReached.class, reached -> assertThat(reached.what())
+                    .contains(sentence)
+                    .as("with a remedy")
+                    .containsPattern("\\. [A-Z].*\\.$"));
             assertThat(play.changes()).isEmpty();
         }
 

@@ -163,7 +163,8 @@ class CallerSharesTest {
         assertThat(accepted(i -> claim(greedy, "job-" + i))).isEqualTo(18);
 
         assertThat(claim(greedy, "more")).isEqualTo(new Outcome.QuotaReached(
-                "limit reached: 18 jobs with claimed runs, of caller greedy, which is its share of 20"));
+                "limit reached: 18 jobs with claimed runs, of caller greedy, which is its share of 20."
+                        + " Delete some that are no longer used."));
         assertThat(claim(modest, "bills")).isInstanceOf(Outcome.RunFound.class);
     }
 

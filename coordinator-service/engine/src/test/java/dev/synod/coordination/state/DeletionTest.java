@@ -155,8 +155,8 @@ class DeletionTest {
         void whereAllJobsRunANewOneIsRefused() {
             List.of("a", "b", "c").forEach(job -> claim(job, hour(1)));
 
-            assertThat(claim("d", hour(1))).isEqualTo(
-                    new Outcome.QuotaReached("limit reached: 3 jobs with claimed runs, of all callers"));
+            assertThat(claim("d", hour(1))).isEqualTo(new Outcome.QuotaReached(
+                    "limit reached: 3 jobs with claimed runs, of all callers. Delete some that are no longer used."));
         }
     }
 

@@ -88,7 +88,7 @@ class HoldController {
     @RequiresRight(value = Operation.ACQUIRE_LOCKS, forceable = true)
     @ApiOperation(
             description = "Releases a hold, or leaves the queue. Succeeds also if there is no such hold, so that you "
-                    + "can send it again.",
+                    + "can send it again. It does not release a hold of several locks: that is in /v1/holds.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
     Deferred<Result<Result.Done>> release(

@@ -4,6 +4,7 @@ import static dev.synod.server.rest.CallersUnderTest.entry;
 import static dev.synod.server.rest.CallersUnderTest.json;
 import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
@@ -16,6 +17,7 @@ import com.nimbusds.jose.util.X509CertUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.synod.api.ProblemType;
+import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.rest.Http.Answered;
 import java.io.IOException;
 import java.net.URI;
@@ -29,6 +31,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
@@ -115,6 +118,15 @@ class JwtCallersTest {
         assertThat(send("billing", acquire("orders.a")).is(ProblemType.FORBIDDEN).text("detail"))
                 .isEqualTo("by-host lacks the right locks:acquire:orders.a.");
         send("plain", to("/v1/cluster").GET()).is(200);
+    }
+
+    @Test
+    void aVerbThatDoesNotTrustTheInstanceNamesTheOptionForItsAuthority() {
+        var instance = new InstanceClient(to("").build().uri());
+
+        assertThatIOException()
+                .isThrownBy(() -> instance.get("/v1/cluster", Duration.ofSeconds(30)))
+                .withMessageContaining("--ca FILE");
     }
 
     @Test

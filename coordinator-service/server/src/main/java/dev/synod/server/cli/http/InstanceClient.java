@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.springframework.core.NestedExceptionUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -189,6 +191,9 @@ public final class InstanceClient {
             case UnknownHostException unknown -> "no machine has this name";
             case ConnectException refused -> "nothing listens there";
             case SocketTimeoutException late -> "it took too long";
+            case SSLException unknown
+            when NestedExceptionUtils.getRootCause(unknown) instanceof CertPathBuilderException ->
+                "an unknown authority has signed its certificate. Give that authority's certificate with --ca FILE";
             case SSLException untrusted -> String.valueOf(untrusted.getMessage());
             default -> "the connection was lost, or something other than Synod answered";
         };
