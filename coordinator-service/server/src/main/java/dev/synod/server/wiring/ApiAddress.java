@@ -4,8 +4,10 @@ import dev.synod.server.security.ApiSecurityConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.boot.web.server.Ssl;
@@ -16,7 +18,6 @@ import org.springframework.core.env.Environment;
 final class ApiAddress {
 
     private static final String ADDRESS = "server.address";
-    private static final String CLIENT_AUTH = "server.ssl.client-auth";
     private static final String CALLERS = ApiSecurityConfiguration.FILE;
 
     private ApiAddress() {}
@@ -72,13 +73,21 @@ final class ApiAddress {
      */
     static void refuseAnyAuthority(Environment environment, SslBundles bundles) {
         var ssl = Binder.get(environment).bindOrCreate("server.ssl", Ssl.class);
-        boolean asks = ssl.isEnabled() && Ssl.ClientAuth.map(ssl.getClientAuth(), false, true, true);
-        if (asks && WebServerSslBundle.get(ssl, bundles).getStores().getTrustStore() == null) {
-            var setting = ssl.getBundle() == null
-                    ? "server.ssl.trust-certificate"
-                    : "spring.ssl.bundle.pem." + ssl.getBundle() + ".truststore.certificate";
-            throw new InvalidServerSettingException(CLIENT_AUTH + " is set, but no setting says who signs the callers'"
-                    + " certificates. Java would accept all public authorities. Set " + setting + " to your authority");
+        if (!ssl.isEnabled() || !Ssl.ClientAuth.map(ssl.getClientAuth(), false, true, true)) {
+            return;
+        }
+        requireTruststore(WebServerSslBundle.get(ssl, bundles), ssl.getBundle());
+        for (var ofName : ssl.getServerNameBundles()) {
+            requireTruststore(bundles.getBundle(ofName.bundle()), ofName.bundle());
+        }
+    }
+
+    private static void requireTruststore(SslBundle bundle, @Nullable String name) {
+        if (bundle.getStores().getTrustStore() == null) {
+            throw new InvalidServerSettingException("server.ssl.client-auth is set, but no setting says who signs the"
+                    + " callers' certificates, so Java would accept all public authorities. " + (name == null
+                            ? "Name your authority in server.ssl.trust-certificate"
+                            : "Give the bundle " + name + " under spring.ssl.bundle a truststore with your authority"));
         }
     }
 }

@@ -25,8 +25,18 @@ class ApiAddressTest {
 
         assertThatThrownBy(() -> check(null))
                 .isInstanceOf(InvalidServerSettingException.class)
-                .hasMessageContaining("spring.ssl.bundle.pem.api.truststore.certificate");
+                .hasMessageContaining("Give the bundle api");
         assertThatCode(() -> check(KeyStore.getInstance("PKCS12"))).doesNotThrowAnyException();
+    }
+
+    /** The caller chooses the name. */
+    @Test
+    void norForOneNameOfTheServer() {
+        settings.withProperty("server.ssl.client-auth", "want")
+                .withProperty("server.ssl.server-name-bundles[0].server-name", "other.example")
+                .setProperty("server.ssl.server-name-bundles[0].bundle", "other");
+
+        assertThatThrownBy(() -> check(KeyStore.getInstance("PKCS12"))).hasMessageContaining("Give the bundle other");
     }
 
     @Test
@@ -39,7 +49,8 @@ class ApiAddressTest {
     }
 
     private void check(@Nullable KeyStore trusted) {
-        var bundle = SslBundle.of(SslStoreBundle.of(null, null, trusted));
-        ApiAddress.refuseAnyAuthority(settings, new DefaultSslBundleRegistry("api", bundle));
+        var bundles = new DefaultSslBundleRegistry("api", SslBundle.of(SslStoreBundle.of(null, null, trusted)));
+        bundles.registerBundle("other", SslBundle.of(SslStoreBundle.NONE));
+        ApiAddress.refuseAnyAuthority(settings, bundles);
     }
 }

@@ -17,6 +17,8 @@ import java.net.URLDecoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.PKIXReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -191,11 +193,18 @@ public final class InstanceClient {
             case UnknownHostException unknown -> "no machine has this name";
             case ConnectException refused -> "nothing listens there";
             case SocketTimeoutException late -> "it took too long";
-            case SSLException unknown
-            when NestedExceptionUtils.getRootCause(unknown) instanceof CertPathBuilderException ->
+            case SSLException unknown when isOfUnknownAuthority(unknown) ->
                 "an unknown authority has signed its certificate. Give that authority's certificate with --ca FILE";
             case SSLException untrusted -> String.valueOf(untrusted.getMessage());
             default -> "the connection was lost, or something other than Synod answered";
         };
+    }
+
+    /** Java fails in another way if it knows an authority of the same name. */
+    private static boolean isOfUnknownAuthority(SSLException failed) {
+        var cause = NestedExceptionUtils.getRootCause(failed);
+        return cause instanceof CertPathBuilderException
+                || (cause instanceof CertPathValidatorException invalid
+                        && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR);
     }
 }

@@ -70,10 +70,6 @@ public final class Certificates {
         if (isEarly(newest)) {
             LOG.warn("the new certificate is valid from {}, so peers get the old one until then. Do not restart this"
                     + " node before then", newest.start());
-        } else if (refusalOf(own).isEmpty() && refusalOf(newest).isPresent()) {
-            LOG.warn("peers get the old certificate, since they would refuse the new one. Mend that before a restart."
-                    + " They would say: this node{}", refusalOf(newest).orElse(""));
-            return;
         }
         useOnceValid(newest, version);
     }
@@ -94,6 +90,12 @@ public final class Certificates {
         }
         if (isEarly(newest)) {
             later.execute(() -> useOnceValid(newest, itsVersion));
+            return;
+        }
+        var refusal = refusalOf(newest);
+        if (refusal.isPresent() && refusalOf(own).isEmpty()) {
+            LOG.warn("peers get the old certificate, since they would refuse the new one. Correct that before a"
+                    + " restart. They would say: this node{}", refusal.get());
         } else {
             own = newest;
             renewed.run();

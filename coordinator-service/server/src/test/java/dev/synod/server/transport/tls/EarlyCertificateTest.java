@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What does a node do with a new certificate that is not valid now? */
 class EarlyCertificateTest {
 
-    private Instant now = Instant.now();
+    /** In the past, since Java checks certificates by the real clock. */
+    private Instant now = Instant.now().minus(Duration.ofHours(3));
+
     private final Authority authority = new Authority("nodes");
     private final Credentials first = validFromHour(-24);
     private final Credentials early = validFromHour(2);
@@ -82,6 +84,15 @@ class EarlyCertificateTest {
         node.renew(Authority.credentials(foreign, authority, other));
 
         assertThat(presentedAfterHours(0)).isEqualTo(foreign.getCertificate());
+    }
+
+    @Test
+    void alsoIfTheNewOneWasNotValidYetWhenItCame() throws SSLException {
+        var foreign = new Authority("other").until(now.plus(Duration.ofHours(50)), "localhost");
+
+        node.renew(Authority.credentials(foreign, authority));
+
+        assertThat(presentedAfterHours(3)).isEqualTo(first.chain().getFirst());
     }
 
     @ParameterizedTest(name = "peers need the intermediate: {0}")
