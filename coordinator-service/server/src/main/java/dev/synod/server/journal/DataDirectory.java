@@ -136,6 +136,9 @@ final class DataDirectory implements Closeable {
             case FOUNDED -> {} // nothing is left to do
         }
         ReplayStart origin = segments.origin();
+        for (Kind kind : Kind.values()) {
+            files(path, identityFile, kind).requireWritable(options.storage());
+        }
         SnapshotStore snapshots = snapshots(path, identityFile, options, origin.over());
         return new DataDirectory(claim, new DiskId(identityFile.birth()), segments, snapshots, origin);
     }
@@ -174,15 +177,17 @@ final class DataDirectory implements Closeable {
     }
 
     private static Segments segments(Path path, IdentityFile identityFile, JournalOptions options) {
-        var files = new JournalFiles(
-                Kind.SEGMENT, identityFile.identity().node(), identityFile.birth(), path.resolve(JOURNAL));
-        return new Segments(files, options);
+        return new Segments(files(path, identityFile, Kind.SEGMENT), options);
     }
 
     private static SnapshotStore snapshots(
             Path path, IdentityFile identityFile, JournalOptions options, Optional<SnapshotId> inUse) {
-        var files = new JournalFiles(
-                Kind.SNAPSHOT, identityFile.identity().node(), identityFile.birth(), path.resolve(SNAPSHOTS));
+        var files = files(path, identityFile, Kind.SNAPSHOT);
         return new SnapshotStore(files, options.storage(), new BackgroundTasks(options.background()), inUse);
+    }
+
+    private static JournalFiles files(Path path, IdentityFile identityFile, Kind kind) {
+        var directory = path.resolve(kind == Kind.SEGMENT ? JOURNAL : SNAPSHOTS);
+        return new JournalFiles(kind, identityFile.identity().node(), identityFile.birth(), directory);
     }
 }

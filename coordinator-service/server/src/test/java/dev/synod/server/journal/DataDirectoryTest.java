@@ -25,6 +25,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory belongs to one node of one cluster, for ever, and to one process at a time. */
 @ExtendWith(Quiet.class)
@@ -146,6 +148,16 @@ class DataDirectoryTest {
             broken.disk().restartProcess();
             assertThat(broken.remembered()).isEmpty();
         }
+    }
+
+    /** All nodes need their first new file at about the same slot, and would end together. */
+    @ParameterizedTest
+    @ValueSource(strings = {"journal", "snapshots"})
+    void soIsOneWithASubdirectoryThatCannotBeWritten(String name) {
+        desk.open().close();
+        desk.disk().forbid(DIRECTORY.resolve(name));
+
+        assertRefused(desk::open, DIRECTORY.resolve(name).toString(), "Let this process write there");
     }
 
     @Test

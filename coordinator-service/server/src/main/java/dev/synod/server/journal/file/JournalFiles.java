@@ -2,6 +2,9 @@ package dev.synod.server.journal.file;
 
 import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.storage.DamagedJournalException;
+import dev.synod.server.journal.storage.DiskFullException;
+import dev.synod.server.journal.storage.Storage;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,6 +40,20 @@ public record JournalFiles(Kind kind, NodeId node, long birth, Path directory) {
     /** The file that is written before it gets its number. */
     Path unfinished() {
         return directory.resolve(kind.unfinished);
+    }
+
+    /**
+     * Throws if no file can be created here. Without this check, all nodes would learn that at about the same slot, and
+     * end together. Deletes the unfinished file.
+     */
+    public void requireWritable(Storage storage) throws IOException {
+        try {
+            storage.deleteIfExists(unfinished());
+            storage.create(unfinished()).close();
+            storage.deleteIfExists(unfinished());
+        } catch (DiskFullException full) {
+            // A node starts on a full disk too, and reports it.
+        }
     }
 
     /** The number in a name; empty for another file. */

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class SimulatedDisk implements Storage {
         SHORT,
     }
 
+    private final List<Path> forbidden = new ArrayList<>();
     private final TreeSet<Path> directories = new TreeSet<>();
     private final TreeSet<Path> claimed = new TreeSet<>();
 
@@ -149,6 +151,11 @@ public final class SimulatedDisk implements Storage {
         names.putAll(storedNames);
     }
 
+    /** No file can be created in this directory any more. */
+    public synchronized void forbid(Path directory) {
+        forbidden.add(directory);
+    }
+
     @Override
     public synchronized boolean exists(Path path) {
         return directories.contains(path) || names.containsKey(path);
@@ -181,6 +188,9 @@ public final class SimulatedDisk implements Storage {
     @Override
     public synchronized StoredFile create(Path file) throws IOException {
         operate("create");
+        if (forbidden.stream().anyMatch(file::startsWith)) {
+            throw new AccessDeniedException(file.toString());
+        }
         if (names.containsKey(file)) {
             throw new IOException("exists: " + file);
         }
