@@ -141,8 +141,8 @@ final class MembershipChanges {
         if (!now.isMember(node)) {
             return Passed.now();
         }
-        if (now.joining().equals(Optional.of(node)) && !proposed && consensus.isSettled()) {
-            return Passed.by(now.without(node)); // it never voted, so nothing depends on it
+        if (now.joining().equals(Optional.of(node))) {
+            return unsettled().orElseGet(() -> Passed.by(now.without(node))); // it never voted: nothing depends on it
         }
         var busy = underWay();
         if (busy.isPresent()) {
@@ -180,6 +180,10 @@ final class MembershipChanges {
                     .orElse(" and has not caught up yet. Wait until it votes, or remove it");
             return Optional.of(Passed.not("node " + joining.get() + " is joining" + why));
         }
+        return unsettled();
+    }
+
+    private Optional<Passed> unsettled() {
         return proposed || !consensus.isSettled()
                 ? Optional.of(Passed.not("another change is in progress. Try again in a moment"))
                 : Optional.empty();

@@ -81,6 +81,21 @@ class MembershipChangesTest {
         assertThat(president.status().membership().configuration().joining()).contains(new NodeId(4));
     }
 
+    /** The answer once was to remove it. */
+    @Test
+    void aRemovalJustAfterTheAdditionIsToldToTryAgain() {
+        var table = new Table(3);
+        var added = new NodeId(4);
+        table.advance(Duration.ofSeconds(2));
+        table.wait(table.president().administer(new AdminRequest.Add(added, "four:7127"), WITHIN));
+        for (int ms = 0; ms < 1_000 && !table.president().status().membership().configuration().isMember(added); ms++) {
+            table.advance(Duration.ofMillis(1));
+        }
+
+        assertThat(table.wait(table.president().administer(new AdminRequest.Remove(added), WITHIN)).toString())
+                .contains("Try again in a moment");
+    }
+
     /** It learns, since it connects by itself. But two such voters could not reach each other. */
     @Test
     void aNodeThatWasAddedAtAnotherAddressThanItsOwnDoesNotVote() {

@@ -108,7 +108,8 @@ public final class StatusLogger {
         if (keeping.slow() != slow) {
             slow = keeping.slow();
             if (slow) {
-                LOG.warn("node={} slow disk: another node should be president", status.self());
+                LOG.warn("node={} slow disk: give this node an SSD of its own, or let another one preside",
+                        status.self());
             } else {
                 tell(status, "disk no longer slow");
             }

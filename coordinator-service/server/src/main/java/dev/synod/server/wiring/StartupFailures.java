@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -43,6 +44,8 @@ final class StartupFailures {
             case CannotListenException taken -> wrongSetting(String.valueOf(taken.getMessage()));
             case org.springframework.boot.context.properties.bind.BindException unread ->
                 wrongSetting(unreadable(unread));
+            case NoSuchSslBundleException unknown -> wrongSetting("a setting names the SSL bundle '"
+                    + unknown.getBundleName() + "', which does not exist. Define it under spring.ssl.bundle");
             case PortInUseException taken -> wrongSetting(taken(taken.getPort()));
             case BindException refused -> wrongSetting(notOurs(refused));
             case FileNotFoundException missing -> unreadable(String.valueOf(missing.getMessage()));

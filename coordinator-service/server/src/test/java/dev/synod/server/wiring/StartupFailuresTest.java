@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.env.MapPropertySource;
@@ -39,6 +40,14 @@ class StartupFailuresTest {
 
         assertThat(failures(SETTING, "${nothing}").of(failure)).isEmpty();
         assertThat(failures(SETTING, directory.resolve("other.crt").toString()).of(failure)).isEmpty();
+    }
+
+    @Test
+    void aMisspeltBundleIsAWrongSetting() {
+        var failure = catchThrowable(() -> new DefaultSslBundleRegistry().getBundle("apu"));
+
+        assertThat(failures("server.ssl.bundle", "apu").of(failure)).hasValueSatisfying(
+                refusal -> assertThat(refusal.sentence()).contains("'apu'", "spring.ssl.bundle"));
     }
 
     /** As Spring fails when it opens a bundle. */
