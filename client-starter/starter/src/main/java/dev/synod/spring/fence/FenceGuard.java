@@ -46,7 +46,7 @@ public final class FenceGuard {
     /**
      * Stores a token in its guard row: from now on, no transaction with a smaller token commits. Uses a short
      * transaction of its own, so call it before the transaction of the work begins. Waits for transactions that are
-     * about to commit. If the thread has an entity manager without a transaction, it uses that connection.
+     * about to commit. It borrows the connection of an idle entity manager, unless that is read-only.
      *
      * @throws StaleFencingTokenException if the row has a larger token
      * @throws IllegalStateException if a transaction of this thread has locked the row against this token

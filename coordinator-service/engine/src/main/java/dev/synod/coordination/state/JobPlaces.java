@@ -39,7 +39,7 @@ record JobPlaces(int limit, Collection<JobEntry> jobs, Creators creators, Instan
         return deleted.isPresent()
                 ? Optional.empty()
                 : Optional.of(new Outcome.QuotaReached(
-                        "limit reached: " + reached + ". Delete some that are no longer used."));
+                        "limit reached: " + reached + ". Delete unused jobs, or wait until runs have ended."));
     }
 
     /** The places of the others' idle jobs count as free. */

@@ -164,7 +164,7 @@ class CallerSharesTest {
 
         assertThat(claim(greedy, "more")).isEqualTo(new Outcome.QuotaReached(
                 "limit reached: 18 jobs with claimed runs, of caller greedy, which is its share of 20."
-                        + " Delete some that are no longer used."));
+                        + " Delete unused jobs, or wait until runs have ended."));
         assertThat(claim(modest, "bills")).isInstanceOf(Outcome.RunFound.class);
     }
 

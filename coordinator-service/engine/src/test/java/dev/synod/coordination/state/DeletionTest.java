@@ -156,7 +156,8 @@ class DeletionTest {
             List.of("a", "b", "c").forEach(job -> claim(job, hour(1)));
 
             assertThat(claim("d", hour(1))).isEqualTo(new Outcome.QuotaReached(
-                    "limit reached: 3 jobs with claimed runs, of all callers. Delete some that are no longer used."));
+                    "limit reached: 3 jobs with claimed runs, of all callers."
+                            + " Delete unused jobs, or wait until runs have ended."));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.synod.server.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.testreport.Ports;
+import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -90,6 +91,21 @@ class WrongConfigurationIT {
                     "spring.ssl.bundle.pem.own.keystore.certificate is " + missing,
                     "Correct the path");
         }
+    }
+
+    @Test
+    void ofCallersCertificatesWithoutAnAuthorityIsToldInOneSentence() throws Exception {
+        var own = new CertificateBuilder().subject("CN=node").setIsCertificateAuthority(true).buildSelfSigned();
+        var certificate = Files.writeString(directory.resolve("tls.crt"), own.getCertificatePEM());
+        var key = Files.writeString(directory.resolve("tls.key"), own.getPrivateKeyPEM());
+
+        refuses(
+                List.of(
+                        "--server.ssl.certificate=" + certificate,
+                        "--server.ssl.certificate-private-key=" + key,
+                        "--server.ssl.client-auth=want"),
+                "server.ssl.client-auth",
+                "server.ssl.trust-certificate");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -76,11 +77,16 @@ public final class Certificates {
 
     /** A chain may have an expired certificate of an authority that peers do not need. */
     private Instant expiryForPeers(Credentials credentials) {
-        return refusalOf(credentials).isEmpty() ? credentials.expiry() : credentials.expiryOfChain();
+        return refusalOfCaller(chain(credentials)).isEmpty() ? credentials.expiry() : credentials.expiryOfChain();
     }
 
-    private Optional<String> refusalOf(Credentials credentials) {
-        return refusalOfCaller(credentials.chain().toArray(X509Certificate[]::new));
+    private static X509Certificate[] chain(Credentials credentials) {
+        return credentials.chain().toArray(X509Certificate[]::new);
+    }
+
+    /** Why the check refuses the newest certificate, if it accepts the one in use. */
+    private Optional<String> worsening(Credentials newest, Function<X509Certificate[], Optional<String>> check) {
+        return check.apply(chain(newest)).filter(refusal -> check.apply(chain(own)).isEmpty());
     }
 
     /** Looks at the clock again and again, since it may be corrected meanwhile. */
@@ -92,8 +98,8 @@ public final class Certificates {
             later.execute(() -> useOnceValid(newest, itsVersion));
             return;
         }
-        var refusal = refusalOf(newest);
-        if (refusal.isPresent() && refusalOf(own).isEmpty()) {
+        var refusal = worsening(newest, this::refusalOfCaller).or(() -> worsening(newest, this::refusalOfCalled));
+        if (refusal.isPresent()) {
             LOG.warn("peers get the old certificate, since they would refuse the new one. Correct that before a"
                     + " restart. They would say: this node{}", refusal.get());
         } else {

@@ -36,8 +36,16 @@ public final class Authority {
 
     /** For these hosts, for two days to that moment. */
     public X509Bundle until(Instant end, String... hosts) {
-        var certificate = new CertificateBuilder()
-                .ecp256()
+        return issued(new CertificateBuilder(), end, hosts);
+    }
+
+    /** With it, a node can call others, but not be called. */
+    public X509Bundle forClientsOnly(String host) {
+        return issued(new CertificateBuilder().addExtendedKeyUsageClientAuth(), Instant.now().plus(DAY), host);
+    }
+
+    private X509Bundle issued(CertificateBuilder certificate, Instant end, String... hosts) {
+        certificate.ecp256()
                 .subject("CN=node")
                 .notBefore(end.minus(DAY.multipliedBy(2)))
                 .notAfter(end);

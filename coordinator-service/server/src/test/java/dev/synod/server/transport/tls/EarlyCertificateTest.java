@@ -95,6 +95,13 @@ class EarlyCertificateTest {
         assertThat(presentedAfterHours(3)).isEqualTo(first.chain().getFirst());
     }
 
+    @Test
+    void itKeepsTheOldOneIfNoPeerCouldCallItWithTheNewOne() throws SSLException {
+        node.renew(Authority.credentials(authority.forClientsOnly("localhost"), authority));
+
+        assertThat(presentedAfterHours(3)).isEqualTo(first.chain().getFirst());
+    }
+
     @ParameterizedTest(name = "peers need the intermediate: {0}")
     @ValueSource(booleans = {false, true})
     void itKeepsTheOldOneIfPeersWouldRefuseAnExpiredIntermediate(boolean isNeeded) throws SSLException {
