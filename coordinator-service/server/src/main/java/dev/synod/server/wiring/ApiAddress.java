@@ -4,6 +4,7 @@ import dev.synod.server.security.ApiSecurityConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -72,21 +73,21 @@ final class ApiAddress {
      * @throws InvalidServerSettingException which names the remedy
      */
     static void refuseAnyAuthority(Environment environment, SslBundles bundles) {
-        var ssl = Binder.get(environment).bindOrCreate("server.ssl", Ssl.class);
-        if (!ssl.isEnabled() || !Ssl.ClientAuth.map(ssl.getClientAuth(), false, true, true)) {
-            return;
-        }
-        requireTruststore(WebServerSslBundle.get(ssl, bundles), ssl.getBundle());
-        for (var ofName : ssl.getServerNameBundles()) {
-            requireTruststore(bundles.getBundle(ofName.bundle()), ofName.bundle());
+        for (var prefix : List.of("server.ssl", SettingsReader.OPERATIONS_SSL)) {
+            var ssl = Binder.get(environment).bindOrCreate(prefix, Ssl.class);
+            if (ssl.isEnabled() && Ssl.ClientAuth.map(ssl.getClientAuth(), false, true, true)) {
+                requireTruststore(prefix, WebServerSslBundle.get(ssl, bundles), ssl.getBundle());
+                ssl.getServerNameBundles().forEach(ofName ->
+                        requireTruststore(prefix, bundles.getBundle(ofName.bundle()), ofName.bundle()));
+            }
         }
     }
 
-    private static void requireTruststore(SslBundle bundle, @Nullable String name) {
+    private static void requireTruststore(String prefix, SslBundle bundle, @Nullable String name) {
         if (bundle.getStores().getTrustStore() == null) {
-            throw new InvalidServerSettingException("server.ssl.client-auth is set, but no setting says who signs the"
+            throw new InvalidServerSettingException(prefix + ".client-auth is set, but no setting says who signs the"
                     + " callers' certificates, so Java would accept all public authorities. " + (name == null
-                            ? "Name your authority in server.ssl.trust-certificate"
+                            ? "Name your authority in " + prefix + ".trust-certificate"
                             : "Give the bundle " + name + " under spring.ssl.bundle a truststore with your authority"));
         }
     }

@@ -18,9 +18,10 @@ import org.springframework.core.env.MapPropertySource;
  */
 final class SettingsReader implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
+    static final String OPERATIONS_SSL = "management.server.ssl";
+
     private static final String OPERATIONS_PORT = "management.server.port";
     private static final String OPERATIONS_ADDRESS = "management.server.address";
-    private static final String OPERATIONS_SSL = "management.server.ssl";
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {

@@ -40,6 +40,16 @@ class ApiAddressTest {
     }
 
     @Test
+    void norOnThePortOfProbesAndMetrics() {
+        settings.withProperty("management.server.ssl.bundle", "other")
+                .setProperty("management.server.ssl.client-auth", "need");
+
+        assertThatThrownBy(() -> check(KeyStore.getInstance("PKCS12")))
+                .hasMessageStartingWith("management.server.ssl.client-auth is set")
+                .hasMessageContaining("Give the bundle other");
+    }
+
+    @Test
     void anApiThatAsksForNoCertificatesNeedsNoTruststore() {
         assertThatCode(() -> check(null)).doesNotThrowAnyException();
         settings.setProperty("server.ssl.client-auth", "none");
