@@ -3,6 +3,7 @@ package dev.synod.server.cli.lease;
 import dev.synod.api.host.LocalHost;
 import dev.synod.server.cli.http.HttpReply.RefusedException;
 import dev.synod.server.cli.process.ExitCode;
+import dev.synod.server.cli.process.ProcessFamily;
 import dev.synod.server.cli.process.ProcessTermination;
 import dev.synod.server.cli.process.StopSignal;
 import java.io.IOException;
@@ -23,6 +24,16 @@ import java.util.concurrent.TimeUnit;
  * @param command the program and its arguments
  */
 record GuardedProgram(String what, List<String> command, PrintWriter err) {
+
+    /** For the help of both verbs. */
+    static final String LIMITS = "These signals also go to the processes that the command has started; outside Linux,"
+            + " not to those whose parent has ended. If synod itself is paused, or killed by another signal, the"
+            + " command continues to run, and another client can take over after the TTL. Then only the fencing token"
+            + " prevents wrong writes. The same holds for processes that the command leaves behind when it ends by"
+            + " itself. It inherits no file descriptors above 2.";
+
+    /** How long a signal to this process may take to become an interrupt, on a busy machine. */
+    private static final Duration UNTIL_INTERRUPT = Duration.ofSeconds(1);
 
     /** The names of the machine and the process, for people who look at the session. */
     static String processName(String verb) {
@@ -62,7 +73,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         var builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
         try {
-            return underRenewal(lease, builder.start());
+            return underRenewal(lease, ProcessFamily.start(builder));
         } catch (IOException cannotStart) {
             tell(String.valueOf(cannotStart.getMessage()));
             return ExitCode.NO_SUCH_COMMAND;
@@ -73,7 +84,8 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         }
     }
 
-    private int underRenewal(RenewedLease lease, Process running) {
+    private int underRenewal(RenewedLease lease, ProcessFamily family) {
+        var running = family.program();
         var lost = new CompletableFuture<String>();
         var renewer = Thread.ofVirtual().name("synod-renewal").start(() -> {
             try {
@@ -86,9 +98,13 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         });
         try {
             CompletableFuture.anyOf(running.onExit(), lost).get();
+            if (!lost.isDone() && !family.members().isEmpty()) {
+                // Ctrl-C reaches the whole group: a shell may have ended before this thread is interrupted.
+                lost.copy().completeOnTimeout("", UNTIL_INTERRUPT.toMillis(), TimeUnit.MILLISECONDS).get();
+            }
             if (lost.isDone() && running.isAlive()) {
                 tell("lost, so the command gets SIGTERM: " + lost.join());
-                ProcessTermination.of(running, RenewedLease.toStop(lease.ttl()));
+                ProcessTermination.of(family, RenewedLease.toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
             renewer.interrupt();
@@ -97,13 +113,14 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
             var loss = lost.isDone() ? Optional.of(lost.join()) : lease.loss();
             if (loss.isPresent()) {
                 tell("the command ended with " + running.exitValue() + ", but perhaps after the loss: " + loss.get());
+                ProcessTermination.of(family, RenewedLease.toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
         } catch (InterruptedException stopped) {
             long toStop = RenewedLease.toStop(lease.ttl()).toNanos();
             var overdue = lost.thenCompose(why -> new CompletableFuture<String>()
                     .completeOnTimeout(why, toStop, TimeUnit.NANOSECONDS));
-            ProcessTermination.of(running, RenewedLease.LONGEST_STOP, overdue);
+            ProcessTermination.of(family, RenewedLease.LONGEST_STOP, overdue);
             if (lost.isDone()) {
                 tell("lost while the command was being stopped: " + lost.join());
                 return ExitCode.LOCK_LOST;

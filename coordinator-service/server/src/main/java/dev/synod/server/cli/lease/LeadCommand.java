@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
             "If the lead is lost, the command gets SIGTERM, and SIGKILL after a sixth of the TTL (1 to 5 s). If "
                     + "renewals fail and the TTL is 4 s or more, both come before another candidate can lead. After "
                     + "a transfer, the next leader does not wait for that. SIGTERM and Ctrl-C give the command 5 s "
-                    + "to end, and then another candidate leads at once."
+                    + "to end, and then another candidate leads at once.",
+            "",
+            GuardedProgram.LIMITS
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

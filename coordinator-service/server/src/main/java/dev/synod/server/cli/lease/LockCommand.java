@@ -22,10 +22,9 @@ import picocli.CommandLine.Parameters;
             "The lock is renewed while the command runs. If the lock is lost, the command gets SIGTERM, and "
                     + "SIGKILL after a sixth of the TTL (1 to 5 s). If renewals fail and the TTL is 4 s or more, "
                     + "both come before another client can get the lock. SIGTERM and Ctrl-C give the command 5 s to "
-                    + "end, then release the lock. "
-                    + "If synod lock itself gets SIGKILL, its command continues to run, but the lock goes to the next "
-                    + "client after the TTL. Then only the fencing token prevents wrong writes. The same holds for "
-                    + "processes that the command leaves behind when it ends."
+                    + "end, then release the lock.",
+            "",
+            GuardedProgram.LIMITS
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {

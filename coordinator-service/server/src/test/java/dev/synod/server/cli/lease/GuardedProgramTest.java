@@ -6,6 +6,7 @@ import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.rest.Eventually;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -15,15 +16,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Does a program end with its lease, whatever else happens? */
 @Timeout(60)
 class GuardedProgramTest {
+
+    private static final String WORKER =
+            "sh -c 'trap \"touch stopped; exit\" TERM; touch ready; for i in $(seq 400); do sleep 0.05; done'";
 
     private final StringWriter said = new StringWriter();
 
@@ -47,9 +53,9 @@ class GuardedProgramTest {
         var lostAt = new AtomicLong();
 
         int code = run("trap 'touch stopped' TERM; touch ready; while :; do sleep 0.05; done", () -> {
-            Eventually.await("its start", () -> Files.exists(directory.resolve("ready")));
+            Eventually.await("its start", () -> exists("ready"));
             worker.interrupt();
-            Eventually.await("its SIGTERM", () -> Files.exists(directory.resolve("stopped")));
+            Eventually.await("its SIGTERM", () -> exists("stopped"));
             lostAt.set(System.nanoTime());
             return "it has expired";
         });
@@ -59,18 +65,89 @@ class GuardedProgramTest {
         assertThat(said.toString()).contains("it has expired");
     }
 
-    private int run(String script, Supplier<String> loss) {
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLossAlsoEndsAProcessWhoseParentHasEnded() {
+        int code = run("(" + WORKER + " &); touch left; exec sleep 20", () -> {
+            Eventually.await("its start", () -> exists("ready") && exists("left"));
+            return "it has expired";
+        });
+
+        assertThat(code).isEqualTo(ExitCode.LOCK_LOST);
+        assertThat(directory.resolve("stopped")).exists();
+    }
+
+    /** Ctrl-C and {@code timeout} signal the whole group, so the shell may end before this process has noticed. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aStopEndsTheWorkOfAShellThatHasEndedFirst() {
+        var worker = Thread.currentThread();
+
+        int code = run("echo $$ > shell; " + WORKER + " & wait", () -> {
+            Eventually.await("its start", () -> exists("ready"));
+            var shell = ProcessHandle.of(pid("shell")).orElseThrow();
+            shell.destroy();
+            shell.onExit().join();
+            worker.interrupt();
+            return never();
+        });
+
+        assertThat(code).isEqualTo(143);
+        assertThat(directory.resolve("stopped")).exists();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void whatAProgramStartsWithItsLastStepIsKilled() throws IOException {
+        run("trap 'sleep 20 & echo $! > late; exit' TERM; touch ready; while :; do sleep 0.05; done", () -> {
+            Eventually.await("its start", () -> exists("ready"));
+            return "it has expired";
+        });
+
+        // A process that has ended has no command, even if nobody has collected its exit code.
+        assertThat(ProcessHandle.of(pid("late")).flatMap(late -> late.info().command())).isEmpty();
+    }
+
+    /** A deployment may start a service while it holds a lock. */
+    @Test
+    void aProgramThatEndsByItselfMayLeaveAProcessBehind() throws IOException {
+        int code = run("sleep 20 > /dev/null 2>&1 & echo $! > service", GuardedProgramTest::never);
+
+        var service = ProcessHandle.of(pid("service")).orElseThrow();
+        assertThat(service.info().command()).isPresent();
+        service.destroy();
+        assertThat(code).isZero();
+    }
+
+    private static String never() throws InterruptedException {
+        return new SynchronousQueue<String>().take();
+    }
+
+    private boolean exists(String file) {
+        return Files.exists(directory.resolve(file));
+    }
+
+    private long pid(String file) throws IOException {
+        return Long.parseLong(Files.readString(directory.resolve(file)).strip());
+    }
+
+    private int run(String script, Loss loss) {
         var command = List.of("sh", "-c", "cd \"$0\"; " + script, directory.toString());
         return new GuardedProgram("lock ledger", command, new PrintWriter(said))
                 .run(new ScriptedLease(loss), Optional.empty(), Map.entry("SYNOD_LOCK", "ledger"));
     }
 
+    /** Returns the reason when the lease is lost. */
+    private interface Loss {
+        String await() throws IOException, InterruptedException;
+    }
+
     /** Is granted at once, and lost in its first renewal. */
     private static final class ScriptedLease extends RenewedLease {
 
-        private final Supplier<String> loss;
+        private final Loss loss;
 
-        ScriptedLease(Supplier<String> loss) {
+        ScriptedLease(Loss loss) {
             super(new InstanceClient(URI.create("http://localhost")), Duration.ofSeconds(6));
             this.loss = loss;
         }
@@ -91,8 +168,8 @@ class GuardedProgramTest {
         }
 
         @Override
-        Optional<String> renewWhenDue() {
-            return Optional.of(loss.get());
+        Optional<String> renewWhenDue() throws IOException, InterruptedException {
+            return Optional.of(loss.await());
         }
 
         @Override
