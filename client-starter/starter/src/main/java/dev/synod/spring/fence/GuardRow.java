@@ -131,7 +131,8 @@ final class GuardRow {
 
     private void require(OptionalLong current) {
         if (current.isEmpty()) {
-            throw new CannotAcquireLockException("the guard row of " + name + " was deleted during the check");
+            throw new CannotAcquireLockException(
+                    "another transaction has created or deleted the guard row of " + name + ": repeat this one");
         }
         if (current.getAsLong() > token) {
             throw new StaleFencingTokenException(name, token, current);

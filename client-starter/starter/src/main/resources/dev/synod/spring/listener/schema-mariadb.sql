@@ -5,4 +5,4 @@ create table if not exists synod_cursor (
     passed bigint not null,
     moved_at timestamp(6) default current_timestamp(6) not null,
     primary key (topic, name)
-);
+) engine = InnoDB;

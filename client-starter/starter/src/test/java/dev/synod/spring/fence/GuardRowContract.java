@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +54,14 @@ abstract class GuardRowContract {
                     assertThat(stale.currentFencingToken()).isEqualTo(OptionalLong.of(7));
                     assertThat(stale).hasMessage("the fencing token 6 of " + name + " is stale: the current one is 7");
                 });
+        assertThat(token()).isEqualTo(7);
+    }
+
+    @Test
+    void namesThatDifferInCaseHaveRowsOfTheirOwn() {
+        guard.raise(name.toUpperCase(Locale.ROOT), 8);
+        guard.raise(name, 7);
+
         assertThat(token()).isEqualTo(7);
     }
 

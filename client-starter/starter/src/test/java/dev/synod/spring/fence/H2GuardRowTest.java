@@ -9,7 +9,7 @@ class H2GuardRowTest extends GuardRowContract {
 
     @Override
     DataSource database() {
-        return new DriverManagerDataSource("jdbc:h2:mem:guard;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
+        return new DriverManagerDataSource("jdbc:h2:mem:guard;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000;IGNORECASE=TRUE");
     }
 
     @Override

@@ -8,6 +8,6 @@ class H2JdbcCursorTest extends JdbcCursorContract {
 
     @Override
     DataSource database() {
-        return new DriverManagerDataSource("jdbc:h2:mem:cursor;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000");
+        return new DriverManagerDataSource("jdbc:h2:mem:cursor;DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=10000;IGNORECASE=TRUE");
     }
 }

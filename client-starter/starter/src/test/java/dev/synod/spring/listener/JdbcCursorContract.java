@@ -10,6 +10,7 @@ import dev.synod.spring.fence.TableInitializer;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,15 @@ abstract class JdbcCursorContract {
                 "select sequence from done where name = ? order by sequence",
                 (row, number) -> row.getLong(1),
                 name);
+    }
+
+    @Test
+    void topicsAndNamesThatDifferInCaseHaveCursorsOfTheirOwn() {
+        cursor.take(reader(7));
+        cursor.begin(reader(7), 3);
+
+        assertThat(cursor.take(new Reader("ORDERS", name, 8))).isEmpty();
+        assertThat(cursor.take(new Reader("orders", name.toUpperCase(Locale.ROOT), 8))).isEmpty();
     }
 
     @Test
