@@ -96,6 +96,23 @@ class ShedLockTest {
         assertThat(process.isFree(NAME)).isTrue();
     }
 
+    /** An exception would make the scheduler log a trace at each firing. */
+    @Test
+    void withoutSynodTasksAreSkippedWithOneWarning(CapturedOutput output) throws Exception {
+        synod.cutOff();
+        synod.advance(Bridged.TTL.plus(SECOND));
+
+        assertThat(run(HALF_A_DAY, () -> "ran").wasExecuted()).isFalse();
+        assertThat(run(HALF_A_DAY, () -> "ran").wasExecuted()).isFalse();
+        assertThat(output).containsOnlyOnce("cleanup is skipped").doesNotContain("within 0 ms");
+
+        synod.reconnect();
+        synod.advance(Bridged.TTL);
+
+        assertThat(run(HALF_A_DAY, () -> "ran").wasExecuted()).isTrue();
+        assertThat(output).containsOnlyOnce("skipped runs: 2");
+    }
+
     /** ShedLock#1596: a job longer than lockAtMostFor ran twice, and nobody heard of it. */
     @Test
     void aTaskThatTakesLongerThanAtMostHasLostItAndThatIsSaid(CapturedOutput output) throws Exception {

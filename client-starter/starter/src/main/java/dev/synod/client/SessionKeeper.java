@@ -189,8 +189,9 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             openFirst();
             waiting = opened.copy();
         }
-        return timers.await(waiting, patience, () -> waiting.completeExceptionally(new SynodException.Unavailable(
-                "no session with Synod within " + patience.toMillis() + " ms: " + lastFailure)));
+        var within = patience.toMillis() > 0 ? " within " + patience.toMillis() + " ms" : "";
+        return timers.await(waiting, patience, () -> waiting.completeExceptionally(
+                new SynodException.Unavailable("no session with Synod" + within + ": " + lastFailure)));
     }
 
     /** As {@link #require(Duration)}, with the patience of the settings. */

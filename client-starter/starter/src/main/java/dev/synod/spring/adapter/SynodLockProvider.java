@@ -1,5 +1,6 @@
 package dev.synod.spring.adapter;
 
+import dev.synod.client.HeldLock;
 import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
@@ -11,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Provides ShedLock's locks through Synod. {@code lockAtMostFor} and {@code lockAtLeastFor} count from the time the
@@ -44,6 +47,9 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
     private final PendingHolds pending = new PendingHolds();
 
+    /** Runs that were skipped since Synod last answered. */
+    private final AtomicLong skipped = new AtomicLong();
+
     /**
      * Lock names are the prefix and ShedLock's name. Applications with the same prefix in one cluster share them. A
      * shutdown waits for the jobs only if this provider is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
@@ -55,14 +61,30 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     }
 
     /**
-     * Acquires the lock, if it is free now.
+     * Acquires the lock, if it is free now. Also returns empty if Synod is unavailable, and warns once for each outage.
      *
-     * @throws SynodException if Synod cannot be reached; nothing is locked
+     * @throws SynodException if Synod refuses the request, or its answer is lost
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return locks.tryAcquire(names.of(configuration.getName()), Duration.ZERO)
-                .map(held -> begun(new LimitedHold(held, timing), configuration));
+        return tryAcquire(configuration.getName()).map(held -> begun(new LimitedHold(held, timing), configuration));
+    }
+
+    private Optional<HeldLock> tryAcquire(String job) {
+        try {
+            var held = locks.tryAcquire(names.of(job), Duration.ZERO);
+            long runs = skipped.getAndSet(0);
+            if (runs > 0) {
+                LOG.warn("Synod is available again, but ShedLock's jobs have skipped runs: {}", runs);
+            }
+            return held;
+        } catch (SynodException.Unavailable away) {
+            LOG.atLevel(skipped.getAndIncrement() == 0 ? Level.WARN : Level.DEBUG).log(
+                    "ShedLock's job {} is skipped, and so are all others until Synod is available: {}",
+                    job,
+                    away.getMessage());
+            return Optional.empty();
+        }
     }
 
     private SimpleLock begun(LimitedHold hold, LockConfiguration configuration) {
