@@ -175,6 +175,10 @@ class SidecarsIT {
             object/metadata/annotations   | {"synod.dev/cpu":"1Gi"}           | write for example 100m
             object/metadata/annotations   | {"synod.dev/port":"71710"}        | write a port number
             object/metadata/annotations   | {"synod.dev/port":"7173"}         | write a port number
+            object/metadata/annotations   | {"synod.dev/port":"80"}           | write a port number
+            object/metadata/annotations   | {"synod.dev/port":"1\\nforged"}    | is '1 forged'
+            object/spec/containers/0/ports | [{"containerPort":7171}]         | another one with synod.dev/port
+            object/spec/containers/0/ports | [{"containerPort":7173}]         | Move the application's port
             operation                     | "UPDATE"                          | only a new pod
             kind                          | {"version":"v1","kind":"Service"} | only a new pod
             """)

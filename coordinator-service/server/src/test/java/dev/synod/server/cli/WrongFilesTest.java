@@ -56,6 +56,28 @@ class WrongFilesTest {
         assertThat(restore(Files.writeString(directory.resolve("backup"), "damaged"))).contains("Use another backup");
     }
 
+    @Test
+    void theWebhookRefusesAPortThatCannotExist() {
+        assertThat(webhook("--port=99999")).contains("--port must be from 0 to 65535").doesNotContain("Exception");
+    }
+
+    @Test
+    void theWebhookWarnsIfItsDefaultClusterHasNoFile() throws IOException {
+        Files.createFile(directory.resolve("shop.yaml"));
+
+        assertThat(webhook("--cluster=sohp")).contains("no file sohp.yaml");
+        assertThat(webhook("--cluster=shop")).doesNotContain("no file shop.yaml");
+    }
+
+    /** Does not start, since it has no certificate. */
+    private String webhook(String option) {
+        var said = new StringWriter();
+        SynodCli.line(new SnapshotRestore(), "webhook")
+                .setErr(new PrintWriter(said))
+                .execute("webhook", "--sidecars=" + directory, "--tls=" + directory, option);
+        return said.toString();
+    }
+
     private String restore(Path backup) {
         var said = new StringWriter();
         int exitCode = SynodCli.line(new SnapshotRestore(), "restore")

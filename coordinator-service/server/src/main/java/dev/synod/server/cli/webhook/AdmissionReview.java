@@ -1,9 +1,11 @@
 package dev.synod.server.cli.webhook;
 
+import dev.synod.server.cli.output.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 record AdmissionReview(SidecarTemplates sidecars, Consumer<String> warnings) {
 
     private static final String VERSION = "admission.k8s.io/v1";
+    private static final int LONGEST_TEXT = 1_000;
 
     /** The answer; empty if the request is not a review. */
     Optional<JsonNode> answer(JsonNode review) {
@@ -41,9 +44,10 @@ record AdmissionReview(SidecarTemplates sidecars, Consumer<String> warnings) {
                 response.put("patchType", "JSONPatch").put("patch", Base64.getEncoder().encodeToString(bytes));
             }
         } catch (NotInjectedException why) {
-            response.putArray("warnings").add("synod: no sidecar for this pod: " + why.getMessage());
-            warnings.accept("namespace=" + request.path("namespace").asString("") + " pod=" + name(request)
-                    + " has no sidecar: " + why.getMessage());
+            var reason = printable(String.valueOf(why.getMessage()));
+            response.putArray("warnings").add("synod: no sidecar for this pod: " + reason);
+            warnings.accept("namespace=" + printable(request.path("namespace").asString("")) + " pod="
+                    + printable(name(request)) + " has no sidecar: " + reason);
         }
         return response;
     }
@@ -60,6 +64,11 @@ record AdmissionReview(SidecarTemplates sidecars, Consumer<String> warnings) {
         return metadata.path("labels").path("synod.dev/inject").asString("").equals("true")
                 ? new SidecarPatch(pod.path("spec"), sidecars.with(metadata.path("annotations"))).patch()
                 : JsonNodeFactory.instance.arrayNode();
+    }
+
+    /** The creator of a pod chooses these texts. */
+    private static String printable(String text) {
+        return Terminal.printable(StringUtils.truncate(text, LONGEST_TEXT));
     }
 
     /** The pod's name. A controller's pod has only the beginning of one. */

@@ -66,6 +66,23 @@ final class SidecarPatch {
                 throw new NotInjectedException(
                         "its container '" + name(container) + "' has the sidecar's name. Rename it");
             }
+            refuseSamePort(container, "SERVER_PORT", "Give the sidecar another one with synod.dev/port");
+            refuseSamePort(container, "MANAGEMENT_SERVER_PORT", "Move the application's port");
+        }
+    }
+
+    /** The sidecar starts first, so it would take the port away from the application. */
+    private void refuseSamePort(JsonNode container, String variable, String remedy) throws NotInjectedException {
+        var declared = container.path("ports").valueStream()
+                .filter(port -> port.path("protocol").asString("TCP").equals("TCP"))
+                .map(port -> port.path("containerPort").toString())
+                .toList();
+        for (var entry : sidecar.path(BEFORE).path(0).path(ENVIRONMENT)) {
+            var port = entry.path("value").asString("");
+            if (name(entry).equals(variable) && declared.contains(port)) {
+                throw new NotInjectedException(
+                        "its container '" + name(container) + "' has the sidecar's port " + port + ". " + remedy);
+            }
         }
     }
 

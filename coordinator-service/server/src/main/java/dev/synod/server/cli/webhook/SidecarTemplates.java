@@ -34,6 +34,10 @@ record SidecarTemplates(Path directory, String standard) {
 
     private static final Pattern CPU = Pattern.compile("[0-9]+(\\.[0-9]+)?m?");
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+
+    /** The sidecar does not run as root. */
+    private static final int FIRST_PORT = 1024;
+
     private static final int LAST_PORT = 65_535;
     private static final int HEALTH_PORT = 7173;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -41,7 +45,7 @@ record SidecarTemplates(Path directory, String standard) {
     /** A copy of the sidecar, with the changes that the pod's annotations ask for. */
     ObjectNode with(JsonNode annotations) throws NotInjectedException {
         var sidecar = ofCluster(annotation(annotations, "cluster").orElse(standard));
-        annotation(annotations, "port", SidecarTemplates::isPort, "write a port number, for example 7271, but not 7173")
+        annotation(annotations, "port", SidecarTemplates::isPort, "write a port number from 1024 on, but not 7173")
                 .ifPresent(number -> listen(sidecar, number));
         annotation(annotations, "memory", SidecarTemplates::isEnoughMemory, "write for example 256Mi, at least 64Mi")
                 .ifPresent(quantity -> allot(sidecar, "memory", quantity));
@@ -58,7 +62,7 @@ record SidecarTemplates(Path directory, String standard) {
 
     private static boolean isPort(String text) {
         int port = PORT.matcher(text).matches() ? Integer.parseInt(text) : 0;
-        return port > 0 && port <= LAST_PORT && port != HEALTH_PORT;
+        return port >= FIRST_PORT && port <= LAST_PORT && port != HEALTH_PORT;
     }
 
     /** The files by cluster name. */

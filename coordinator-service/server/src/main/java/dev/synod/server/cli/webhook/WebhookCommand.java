@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Adds sidecars to new pods until it is stopped. */
@@ -63,6 +64,9 @@ public final class WebhookCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (port < 0 || port > 65_535) {
+            throw new ParameterException(spec.commandLine(), "--port must be from 0 to 65535");
+        }
         return StopSignal.interrupts(this::serve);
     }
 
@@ -71,6 +75,10 @@ public final class WebhookCommand implements Callable<Integer> {
         try {
             var files = new SidecarTemplates(sidecars, cluster);
             var clusters = files.files().keySet();
+            if (!clusters.contains(cluster)) {
+                spec.commandLine().getErr().println("synod: " + sidecars + " has no file " + cluster + ".yaml, so only "
+                        + "pods with the annotation synod.dev/cluster get a sidecar. Check --cluster");
+            }
             var context = new ReloadingCertificate(tls, out::println, InstantSource.system()).context();
             try (var server = WebhookServer.open(port, context, new AdmissionReview(files, out::println))) {
                 out.println("webhook on port " + server.port() + " for clusters " + clusters);

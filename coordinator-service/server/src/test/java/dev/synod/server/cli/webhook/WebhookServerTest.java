@@ -113,6 +113,13 @@ class WebhookServerTest {
     }
 
     @Test
+    void aPodCannotForgeLinesOfTheLog() throws Exception {
+        post("{\"apiVersion\":\"admission.k8s.io/v1\",\"request\":{\"uid\":\"a\",\"namespace\":\"a\\nb\"}}");
+
+        assertThat(told).singleElement().asString().startsWith("namespace=a b ");
+    }
+
+    @Test
     void aReviewWithTooManyValuesIsRefused() throws Exception {
         var review = "{\"apiVersion\":\"admission.k8s.io/v1\",\"request\":{\"uid\":\"a\",\"object\":[%s{}]}}";
 
