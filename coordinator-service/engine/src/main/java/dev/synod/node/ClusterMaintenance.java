@@ -246,7 +246,7 @@ final class ClusterMaintenance {
             lastPresidency = consensus.presidency();
             observers.presidencyChanged();
         }
-        snapshots.endTurn().ifPresent(contents -> {
+        snapshots.endTurn(observers::learned).ifPresent(contents -> {
             host.install(contents);
             digests.replaced();
             heedDifference();

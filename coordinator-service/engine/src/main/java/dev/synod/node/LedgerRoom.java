@@ -9,6 +9,7 @@ import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.Slot;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the decrees in memory within bounds while the snapshot that shall replace them is made, or is on its way to a
@@ -85,6 +86,18 @@ final class LedgerRoom {
     /** Whether this node still has the decrees after this slot, but only few bytes of them. */
     boolean isNear(Slot slot) {
         return 8 * bytesAfter(slot) <= bound;
+    }
+
+    /**
+     * Returns the last slot to truncate, at most {@code wanted}. Clients do not wait for observers. But one that is
+     * catching up would begin again without its next decrees, so they stay unless the ledger would soon be tight.
+     *
+     * @param learned the last slots that the readers have learned
+     */
+    Slot sparing(Stream<Slot> learned, Slot wanted) {
+        return learned.filter(slot -> isLarge() && !slot.isBelow(consensus.truncated()))
+                .filter(slot -> 2 * bytesAfter(slot) <= 3 * bound)
+                .reduce(wanted, (one, other) -> other.isBelow(one) ? other : one);
     }
 
     private long bytesAfter(Slot slot) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Sends the ledger to nodes that learn from this one without a vote, its readers. The president redirects new readers
@@ -129,6 +130,14 @@ final class ObserverFeed {
                 .filter(reader -> now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat)
                 .map(reader -> reader.learned)
                 .orElse(Slot.ZERO);
+    }
+
+    /** The last slots that the readers have learned, without those that were silent for long. */
+    Stream<Slot> learned() {
+        long now = ports.clock().nanos();
+        return readers.values().stream()
+                .filter(reader -> now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat)
+                .map(reader -> reader.learned);
     }
 
     /** Whether a reader has learned all that was chosen when it asked a short time before. */

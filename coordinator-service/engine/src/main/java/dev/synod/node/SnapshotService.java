@@ -7,6 +7,8 @@ import dev.synod.paxos.Slot;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Takes snapshots, offers them to peers that are too far behind, and fetches one if this node is too far behind.
@@ -229,9 +231,10 @@ final class SnapshotService {
     /**
      * Compacts the journal to a stored snapshot. Call this at the end of a turn, when no sync is running.
      *
+     * @param learned the last slots that the readers of this node have learned
      * @return the snapshot of a peer that replaces this node's state; empty if there is none
      */
-    Optional<SnapshotContents> endTurn() {
+    Optional<SnapshotContents> endTurn(Supplier<Stream<Slot>> learned) {
         sender.endTurn();
         if (kept.isEmpty() || consensus.isDiskFull() || consensus.delivery().isHeldUp()
                 || waitsForRoom(ports.clock().nanos())) {
@@ -242,7 +245,7 @@ final class SnapshotService {
         noRoomAt = Optional.empty();
         busy = false;
         if (stored.toInstall().isEmpty()) {
-            if (consensus.compactTo(stored.through(), truncatable(stored.through()))) {
+            if (consensus.compactTo(stored.through(), room.sparing(learned.get(), truncatable(stored.through())))) {
                 last = stored.through();
                 isMarked = stored.isMarked();
                 failedAt = Optional.empty();

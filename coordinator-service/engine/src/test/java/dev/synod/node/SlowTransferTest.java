@@ -6,6 +6,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +39,29 @@ class SlowTransferTest {
                     writing = publish(session, "busy", 1);
                 }
             }
+        }
+    }
+
+    /**
+     * Clients do not wait for an observer, so the ledger fills before it has caught up. Its source must keep the
+     * decrees that it still needs.
+     */
+    @Test
+    void anObserverGetsThereIfItsLinkIsFasterThanTheWrites() {
+        var session = table.openSession();
+        for (int topic = 0; topic < 2; topic++) {
+            assertThat(table.wait(publish(session, "full" + topic, 10))).isInstanceOf(Answer.Done.class);
+        }
+        table.narrow(JOINING, 300_000);
+        for (int step = 0; step < 20 || !table.node(JOINING.number()).status().ready(); step++) {
+            assertThat(step).as("half seconds").isLessThan(100);
+            if (step == 13) {
+                table.start(JOINING);
+            }
+            var writing = publish(session, "busy", 1);
+            var deleting = table.president().submit(new Command.DeleteTopic(new TopicName("busy")), WITHIN);
+            table.advance(Duration.ofMillis(500));
+            assertThat(List.of(writing, deleting)).allMatch(CompletableFuture::isDone);
         }
     }
 
