@@ -33,10 +33,13 @@ public enum Rules {
     CALLER_SHARES,
 
     /** A request that has waited in vain leaves the session that it opened, if that has released a hold. */
-    LEAVES_USED_SESSIONS;
+    LEAVES_USED_SESSIONS,
+
+    /** Beyond the limit, a stored context keeps its retired processes: a copy without them would take more memory. */
+    KEEPS_SHARED_CONTEXTS;
 
     /** The rules of the highest feature level. */
-    public static final Rules NEWEST = LEAVES_USED_SESSIONS;
+    public static final Rules NEWEST = KEEPS_SHARED_CONTEXTS;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

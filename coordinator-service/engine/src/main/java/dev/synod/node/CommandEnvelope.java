@@ -57,6 +57,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.KEEPS_SHARED_CONTEXTS) {
+            return Rules.KEEPS_SHARED_CONTEXTS;
+        }
         if (level >= FeatureLevel.LEAVES_USED_SESSIONS) {
             return Rules.LEAVES_USED_SESSIONS;
         }

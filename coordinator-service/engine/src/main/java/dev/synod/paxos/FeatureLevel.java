@@ -46,8 +46,11 @@ public final class FeatureLevel {
     /** From this level on, a request that has waited in vain does not close a session that has released a hold. */
     public static final int LEAVES_USED_SESSIONS = 10;
 
+    /** From this level on, a state beyond its limit does not copy a context to leave out retired processes. */
+    public static final int KEEPS_SHARED_CONTEXTS = 11;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 10;
+    public static final int NEWEST = 11;
 
     private FeatureLevel() {}
 }

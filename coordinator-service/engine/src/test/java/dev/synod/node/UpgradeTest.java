@@ -196,7 +196,7 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10))
+        assertThat(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
                 .containsExactly(
                         Rules.FIRST,
@@ -208,7 +208,8 @@ class UpgradeTest {
                         Rules.FIXED_CONTEXTS,
                         Rules.CALLER_SHARES,
                         Rules.CALLER_SHARES,
-                        Rules.LEAVES_USED_SESSIONS);
+                        Rules.LEAVES_USED_SESSIONS,
+                        Rules.KEEPS_SHARED_CONTEXTS);
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command.OpenSession;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
@@ -160,13 +161,13 @@ final class SessionTable {
         return byName.containsKey(process);
     }
 
-    /** Adds what earlier holders or leaders knew to the clock of the next one, without retired processes. */
+    /** Adds what earlier holders or leaders knew to the clock of the next one. Returns it to be stored again. */
     CausalContext handedOn(CausalContext left, SessionEntry to) {
         if (left.isEmpty()) {
             return left;
         }
         hear(to, left);
-        return processes.live(left);
+        return trimmed(left);
     }
 
     /** Adds what somebody else knows to a session's clock. */
@@ -176,8 +177,14 @@ final class SessionTable {
 
     /** Adds what a session knows, which had a lock or led an election, to what earlier ones knew. */
     CausalContext left(CausalContext before, SessionEntry by) {
-        by.know(processes.live(by.known())); // once, for all locks that it leaves
+        by.know(trimmed(by.known())); // once, for all locks that it leaves
         return merge(before, by.known(), "");
+    }
+
+    /** Leaves out retired processes, unless memory is full: many entries may share the context, but not its copies. */
+    private CausalContext trimmed(CausalContext stored) {
+        boolean mustShare = meter.rules().includes(Rules.KEEPS_SHARED_CONTEXTS) && meter.withholds(0);
+        return mustShare ? stored : processes.live(stored);
     }
 
     /** A context can be several times as large as its session or lock. A floor is small, and keeps the order. */

@@ -24,6 +24,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,33 @@ class GrowthTest {
         assertSmallAndOrdered(events, heir);
     }
 
+    @Test
+    void sessionsThatShareAContextDoNotGetCopiesWithoutRetiredProcesses() {
+        assertOnlyEarlierRulesGrow(cluster -> cluster.retireInRounds(
+                (session, lock, context) ->
+                        cluster.say(new Command.WithContext(context, Ask.of(lock, "a").in(session).command())),
+                lock -> release(lock, "a")));
+    }
+
+    /** A waiter becomes a holder because the one before it leaves the queue, so the lock learns nothing new. */
+    @Test
+    void norDoLocksAndTheirHolders() {
+        assertOnlyEarlierRulesGrow(cluster -> cluster.retireInRounds(
+                (session, lock, context) -> {
+                    cluster.say(Ask.of(lock, "first").in(session).shared().command());
+                    cluster.say(Ask.of(lock, "stays").in(session).shared().command());
+                    cluster.say(Ask.of(lock, "between").in(session).queued().command());
+                    cluster.say(Ask.of(lock, "next").in(session).shared().queued().command());
+                    cluster.say(new Command.WithContext(context, release(lock, "first")));
+                },
+                lock -> release(lock, "between")));
+    }
+
+    private static void assertOnlyEarlierRulesGrow(ToLongFunction<Cluster> growth) {
+        assertThat(growth.applyAsLong(new Cluster(Rules.KEEPS_SHARED_CONTEXTS))).isLessThan(LIMIT / 20);
+        assertThat(growth.applyAsLong(new Cluster(Rules.LEAVES_USED_SESSIONS))).isGreaterThan(LIMIT / 5);
+    }
+
     /** Only the new rules keep the state small, and the session's next event still follows all these events. */
     private void assertSmallAndOrdered(List<StampedEvent> events, SessionId session) {
         assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
@@ -94,9 +123,18 @@ class GrowthTest {
         assertThat(now.used()).isLessThan(LIMIT / 2);
     }
 
+    private static Command release(String lock, String hold) {
+        return new Command.Release(new LockName(lock), new HoldName(hold), Optional.empty());
+    }
+
     private static Command event(SessionId session) {
         var draft = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), List.of());
         return new Command.Publish(session, new TopicName("t"), List.of(draft), Optional.empty());
+    }
+
+    /** Stores a context in the state. */
+    private interface Telling {
+        void tell(SessionId session, String lock, CausalContext context);
     }
 
     private static final class Cluster {
@@ -183,10 +221,31 @@ class GrowthTest {
             }
             var all = context(events);
             for (int i = 0; i < 2_500; i++) {
-                var release = new Command.Release(new LockName("l" + i), new HoldName("a"), Optional.empty());
-                say(new Command.WithContext(later(all, i), release));
+                say(new Command.WithContext(later(all, i), release("l" + i, "a")));
             }
             return heirs.getLast();
+        }
+
+        /**
+         * 30 groups of sessions have the same 20 contexts. Each group acts after another publisher was retired, so
+         * their contexts without retired processes all differ. Returns by how many bytes the full state grows.
+         */
+        long retireInRounds(Telling telling, Function<String, Command> act) {
+            var events = publishers();
+            var all = context(events);
+            for (int i = 0; i < 600; i++) {
+                telling.tell(open(), "l" + i, later(all, i % 20));
+            }
+            say(new Command.DeleteTopic(new TopicName("t")));
+            long before = used();
+            say(new Command.SetMemoryLimit(before));
+            for (int i = 0; i < 600; i++) {
+                if (i % 20 == 0) {
+                    say(new Command.CloseSession(SessionId.parse(events.get(i / 20).id().process())));
+                }
+                say(act.apply("l" + i));
+            }
+            return used() - before;
         }
 
         List<SessionId> releaseManyHolds() {
@@ -194,7 +253,7 @@ class GrowthTest {
             for (var session : sessions) {
                 for (int i = 0; i < CYCLES; i++) {
                     say(Ask.of("l", "h" + i).in(session).command());
-                    say(new Command.Release(new LockName("l"), new HoldName("h" + i), Optional.empty()));
+                    say(release("l", "h" + i));
                 }
             }
             return sessions;
