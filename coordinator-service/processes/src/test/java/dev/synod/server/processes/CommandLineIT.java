@@ -111,7 +111,7 @@ class CommandLineIT {
 
             assertThat(lock.exitCode()).isEqualTo(74);
             assertThat(lock.said()).contains("lost, so the command gets SIGTERM").doesNotContain("never");
-            assertThat(children).noneMatch(ProcessHandle::isAlive);
+            assertThat(children).noneMatch(CommandLineIT::runs);
         }
     }
 
@@ -144,11 +144,16 @@ class CommandLineIT {
             var late = ProcessHandle.of(pid).orElseThrow();
             try {
                 lock.exitCode();
-                assertThat(late.isAlive()).isFalse();
+                assertThat(runs(late)).isFalse();
             } finally {
                 late.destroyForcibly();
             }
         }
+    }
+
+    /** For Java, a process that has ended is alive until init collects its exit code. But it has no program. */
+    private static boolean runs(ProcessHandle process) {
+        return process.info().command().isPresent();
     }
 
     @Test

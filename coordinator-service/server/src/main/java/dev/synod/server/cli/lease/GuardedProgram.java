@@ -26,8 +26,9 @@ import java.util.concurrent.TimeUnit;
 record GuardedProgram(String what, List<String> command, PrintWriter err) {
 
     /** For the help of both verbs. */
-    static final String LIMITS = "These signals also go to the processes that the command has started; outside Linux,"
-            + " not to those whose parent has ended. If synod itself is paused, or killed by another signal, the"
+    static final String LIMITS = "These signals also go to the processes that the command has started, but not to"
+            + " daemons with a session of their own. Outside Linux, they miss all whose parent has ended."
+            + " If synod itself is paused, or killed by another signal, the"
             + " command continues to run, and another client can take over after the TTL. Then only the fencing token"
             + " prevents wrong writes. The same holds for processes that the command leaves behind when it ends by"
             + " itself. It inherits no file descriptors above 2.";
@@ -98,7 +99,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         });
         try {
             CompletableFuture.anyOf(running.onExit(), lost).get();
-            if (!lost.isDone() && !family.members().isEmpty()) {
+            if (!lost.isDone() && running.exitValue() != 0 && !family.members().isEmpty()) {
                 // Ctrl-C reaches the whole group: a shell may have ended before this thread is interrupted.
                 lost.copy().completeOnTimeout("", UNTIL_INTERRUPT.toMillis(), TimeUnit.MILLISECONDS).get();
             }
@@ -117,10 +118,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
                 return ExitCode.LOCK_LOST;
             }
         } catch (InterruptedException stopped) {
-            long toStop = RenewedLease.toStop(lease.ttl()).toNanos();
-            var overdue = lost.thenCompose(why -> new CompletableFuture<String>()
-                    .completeOnTimeout(why, toStop, TimeUnit.NANOSECONDS));
-            ProcessTermination.of(family, RenewedLease.LONGEST_STOP, overdue);
+            stop(family, lost, RenewedLease.toStop(lease.ttl()));
             if (lost.isDone()) {
                 tell("lost while the command was being stopped: " + lost.join());
                 return ExitCode.LOCK_LOST;
@@ -130,7 +128,19 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         } finally {
             renewer.interrupt();
         }
-        return running.exitValue();
+        return running.onExit().join().exitValue();
+    }
+
+    /** @param afterLoss the time that is left if the lease is lost meanwhile */
+    private static void stop(ProcessFamily family, CompletableFuture<String> lost, Duration afterLoss) {
+        var overdue = lost.thenCompose(why -> new CompletableFuture<String>()
+                .completeOnTimeout(why, afterLoss.toNanos(), TimeUnit.NANOSECONDS));
+        if (family.program().isAlive()) {
+            ProcessTermination.of(family, RenewedLease.LONGEST_STOP, overdue);
+        } else { // so the whole group has had the signal, and a second one would cut its clean-up short
+            ProcessTermination.await(family, RenewedLease.LONGEST_STOP.minus(RenewedLease.SHORTEST_STOP), lost);
+            ProcessTermination.of(family, RenewedLease.SHORTEST_STOP, overdue);
+        }
     }
 
     private void tell(String message) {

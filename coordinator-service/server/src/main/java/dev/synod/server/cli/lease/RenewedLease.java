@@ -24,7 +24,7 @@ abstract class RenewedLease {
     private static final int RATE_BOUND = 20;
 
     /** On a busy machine, it took two thirds of a second until a program had handled its signal. */
-    private static final Duration SHORTEST_STOP = Duration.ofSeconds(1);
+    static final Duration SHORTEST_STOP = Duration.ofSeconds(1);
 
     /** The most time that a program gets between SIGTERM and SIGKILL. */
     static final Duration LONGEST_STOP = Duration.ofSeconds(5);

@@ -1,17 +1,21 @@
 package dev.synod.server.cli.process;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Ends processes: sends SIGTERM, waits, then sends SIGKILL. */
+/** Ends processes: sends SIGTERM, waits, then sends SIGKILL. It needs no threads, since the system may have none. */
 public final class ProcessTermination {
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+    private static final Duration AFTER_KILL = Duration.ofSeconds(2);
 
     private ProcessTermination() {}
 
@@ -21,57 +25,70 @@ public final class ProcessTermination {
     }
 
     /** The same, but sends SIGKILL earlier if {@code overdue} completes. */
-    public static void of(ProcessFamily family, Duration patience, CompletableFuture<?> overdue) {
+    public static void of(ProcessFamily family, Duration patience, Future<?> overdue) {
         end(family::members, patience, overdue);
     }
 
     /** Ends all processes at once; {@code patience} is the time between SIGTERM and SIGKILL. */
     public static void ofAll(List<ProcessHandle> processes, Duration patience) {
-        end(() -> processes, patience, new CompletableFuture<>());
+        end(() -> alive(processes), patience, new CompletableFuture<>());
     }
 
-    private static void end(Supplier<List<ProcessHandle>> find, Duration patience, CompletableFuture<?> overdue) {
+    /** Sends no signal. Waits until all have ended, the time is over, or {@code overdue} completes. */
+    public static void await(ProcessFamily family, Duration patience, Future<?> overdue) {
+        await(family.members(), family::members, patience, overdue);
+    }
+
+    private static void end(Supplier<List<ProcessHandle>> find, Duration patience, Future<?> overdue) {
         // Must be read before the first signal: a shell that has ended no longer has descendants.
         var first = find.get();
         first.forEach(ProcessHandle::destroy);
-        try {
-            await(CompletableFuture.anyOf(endOf(first), overdue), patience);
-        } finally { // the wait needs threads, and fails if the system has none left
-            var left = new ArrayList<>(withDescendants(first));
+        var left = new ArrayList<>(withDescendants(await(first, find, patience, overdue)));
+        if (!left.isEmpty()) {
             left.forEach(ProcessHandle::destroyForcibly);
             // After the kills, since a running parent could start more.
             var late = find.get();
             late.forEach(ProcessHandle::destroyForcibly);
             left.addAll(late);
-            await(endOf(left), Duration.ofSeconds(2));
+            await(left, List::of, AFTER_KILL, new CompletableFuture<>());
         }
     }
 
-    /** Those that still run, and their descendants. */
+    /** Returns those that still run. If all have ended, it waits for what they have started meanwhile. */
+    private static List<ProcessHandle> await(
+            List<ProcessHandle> processes, Supplier<List<ProcessHandle>> find, Duration patience, Future<?> overdue) {
+        long end = System.nanoTime() + patience.toNanos();
+        var left = processes;
+        while (!left.isEmpty()
+                && System.nanoTime() - end < 0
+                && !overdue.isDone()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+            left = alive(left);
+            left = left.isEmpty() ? find.get() : left;
+        }
+        return left;
+    }
+
+    private static List<ProcessHandle> alive(List<ProcessHandle> processes) {
+        return processes.stream().filter(one -> one.isAlive() && !new LinuxProcess(one).isZombie()).toList();
+    }
+
+    /** Those that still run, and their descendants. Reads the system's processes once, not once for each. */
     static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        var next = new ArrayDeque<>(alive(processes));
+        var children = new HashMap<ProcessHandle, List<ProcessHandle>>();
+        if (!next.isEmpty()) {
+            ProcessHandle.allProcesses().forEach(process -> process.parent()
+                    .ifPresent(parent -> children.computeIfAbsent(parent, first -> new ArrayList<>()).add(process)));
+        }
         var found = new LinkedHashSet<ProcessHandle>();
-        for (var process : processes) {
-            if (process.isAlive() && found.add(process)) { // each search reads all processes of the system
-                process.descendants().forEach(found::add);
+        while (!next.isEmpty()) {
+            var process = next.remove();
+            if (found.add(process)) {
+                next.addAll(children.getOrDefault(process, List.of()));
             }
         }
         return List.copyOf(found);
-    }
-
-    private static CompletableFuture<Void> endOf(List<ProcessHandle> processes) {
-        return CompletableFuture.allOf(
-                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new));
-    }
-
-    private static void await(CompletableFuture<?> end, Duration patience) {
-        try {
-            end.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            // The caller goes on with those that are left.
-        } catch (InterruptedException hurry) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 }

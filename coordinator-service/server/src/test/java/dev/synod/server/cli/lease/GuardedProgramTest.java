@@ -85,15 +85,58 @@ class GuardedProgramTest {
 
         int code = run("echo $$ > shell; " + WORKER + " & wait", () -> {
             Eventually.await("its start", () -> exists("ready"));
-            var shell = ProcessHandle.of(pid("shell")).orElseThrow();
-            shell.destroy();
-            shell.onExit().join();
+            endShell();
             worker.interrupt();
             return never();
         });
 
         assertThat(code).isEqualTo(143);
         assertThat(directory.resolve("stopped")).exists();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCleanUpThatTheGroupsSignalHasBegunGetsNoSecondOne() {
+        var worker = Thread.currentThread();
+        var cleansUp = WORKER.replace("touch stopped", "trap - TERM; touch begun; sleep 0.5; touch stopped");
+
+        run("echo $$ > shell; " + cleansUp + " & echo $! > worker; wait", () -> {
+            Eventually.await("its start", () -> exists("ready") && directory.resolve("worker").toFile().length() > 0);
+            ProcessHandle.of(pid("worker")).orElseThrow().destroy();
+            Eventually.await("its clean-up", () -> exists("begun"));
+            endShell();
+            worker.interrupt();
+            return never();
+        });
+
+        assertThat(directory.resolve("stopped")).exists();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCleanUpInTheBackgroundGetsItsTime() {
+        var worker = Thread.currentThread();
+
+        run("trap '(sleep 0.5; touch stopped) & exit' TERM; touch ready; while :; do sleep 0.05; done", () -> {
+            Eventually.await("its start", () -> exists("ready"));
+            worker.interrupt();
+            return never();
+        });
+
+        assertThat(directory.resolve("stopped")).exists();
+    }
+
+    /** Others may use it too, as with tmux or a Gradle daemon. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDaemonWithASessionOfItsOwnIsLeftAlone() throws IOException {
+        run("(setsid sh -c 'echo $$ > daemon; touch ready; exec sleep 20' > /dev/null 2>&1 &); touch left; sleep 20",
+                () -> {
+                    Eventually.await("its start", () -> exists("ready") && exists("left"));
+                    return "it has expired";
+                });
+
+        assertRunsOn("daemon");
     }
 
     @Test
@@ -113,10 +156,20 @@ class GuardedProgramTest {
     void aProgramThatEndsByItselfMayLeaveAProcessBehind() throws IOException {
         int code = run("sleep 20 > /dev/null 2>&1 & echo $! > service", GuardedProgramTest::never);
 
-        var service = ProcessHandle.of(pid("service")).orElseThrow();
-        assertThat(service.info().command()).isPresent();
-        service.destroy();
+        assertRunsOn("service");
         assertThat(code).isZero();
+    }
+
+    private void assertRunsOn(String file) throws IOException {
+        var process = ProcessHandle.of(pid(file));
+        assertThat(process.flatMap(found -> found.info().command())).isPresent();
+        process.orElseThrow().destroy();
+    }
+
+    private void endShell() throws IOException {
+        var shell = ProcessHandle.of(pid("shell")).orElseThrow();
+        shell.destroy();
+        shell.onExit().join();
     }
 
     private static String never() throws InterruptedException {
