@@ -179,6 +179,7 @@ class SidecarsIT {
             object/metadata/annotations   | {"synod.dev/port":"1\\nforged"}    | is '1 forged'
             object/spec/containers/0/ports | [{"containerPort":7171}]         | another one with synod.dev/port
             object/spec/containers/0/ports | [{"containerPort":7173}]         | Move the application's port
+            object/spec/initContainers    | [{"ports":[{"containerPort":7171}]}] | another one with synod.dev/port
             operation                     | "UPDATE"                          | only a new pod
             kind                          | {"version":"v1","kind":"Service"} | only a new pod
             """)

@@ -1,6 +1,7 @@
 package dev.synod.server.cli.webhook;
 
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -34,19 +35,21 @@ final class SidecarPatch {
     ArrayNode patch() throws NotInjectedException {
         refuseWhatWouldNotStart();
         var whole = (ObjectNode) spec.deepCopy();
-        for (var list : List.of(BEFORE, APPLICATION)) {
-            for (var container : whole.path(list)) {
-                if (!isNamedIn(sidecar.path(BEFORE), container)) {
-                    complete((ObjectNode) container, ENVIRONMENT);
-                }
-            }
-        }
+        otherContainers(whole).forEach(container -> complete((ObjectNode) container, ENVIRONMENT));
         if (spec.has("resources")) { // they limit the sum of all containers
             sidecar.path(BEFORE).forEach(container -> ((ObjectNode) container).remove("resources"));
         }
         complete(whole, BEFORE);
         complete(whole, VOLUMES);
         return difference(whole);
+    }
+
+    /** All containers except the sidecar. */
+    private List<JsonNode> otherContainers(JsonNode pod) {
+        return Stream.of(BEFORE, APPLICATION)
+                .flatMap(list -> pod.path(list).valueStream())
+                .filter(container -> !isNamedIn(sidecar.path(BEFORE), container))
+                .toList();
     }
 
     private void refuseWhatWouldNotStart() throws NotInjectedException {
@@ -66,6 +69,8 @@ final class SidecarPatch {
                 throw new NotInjectedException(
                         "its container '" + name(container) + "' has the sidecar's name. Rename it");
             }
+        }
+        for (var container : otherContainers(spec)) {
             refuseSamePort(container, "SERVER_PORT", "Give the sidecar another one with synod.dev/port");
             refuseSamePort(container, "MANAGEMENT_SERVER_PORT", "Move the application's port");
         }
