@@ -89,14 +89,17 @@ final class LedgerRoom {
     }
 
     /**
-     * Returns the last slot to truncate, at most {@code wanted}. Clients do not wait for observers. But one that is
-     * catching up would begin again without its next decrees, so they stay unless the ledger would soon be tight.
+     * Returns the last slot to truncate, at most {@code wanted}. An observer that is catching up would begin again
+     * without its next decrees, so they stay unless the ledger would soon be tight. A president keeps none: its clients
+     * would then go at the observer's pace.
      *
      * @param learned the last slots that the readers have learned
      */
     Slot sparing(Stream<Slot> learned, Slot wanted) {
-        return learned.filter(slot -> isLarge() && !slot.isBelow(consensus.truncated()))
-                .filter(slot -> 2 * bytesAfter(slot) <= 3 * bound)
+        if (consensus.isPresiding() || !isLarge()) {
+            return wanted;
+        }
+        return learned.filter(slot -> !slot.isBelow(consensus.truncated()) && 2 * bytesAfter(slot) <= 3 * bound)
                 .reduce(wanted, (one, other) -> other.isBelow(one) ? other : one);
     }
 

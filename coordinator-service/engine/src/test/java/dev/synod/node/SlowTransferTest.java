@@ -65,6 +65,24 @@ class SlowTransferTest {
         }
     }
 
+    /** A president slows down clients while its ledger is large, so it must not keep that large for an observer. */
+    @Test
+    void aPresidentKeepsNoDecreesForAnObserverThatLags() {
+        var alone = new Table(1, 1, LargeEvents.snapshotAfter(2 << 20));
+        var session = alone.openSession();
+        alone.start(JOINING);
+        alone.advance(Duration.ofSeconds(3));
+        alone.narrow(JOINING, 300_000);
+
+        while (alone.president().status().storage().lastSnapshot().number() == 0) {
+            assertThat(alone.wait(LargeEvents.publish(alone.president(), session, "busy", 1)))
+                    .isInstanceOf(Answer.Done.class);
+            alone.advance(Duration.ofMillis(100));
+        }
+
+        assertThat(alone.president().status().storage().ledgerBytes()).isLessThan(500_000);
+    }
+
     /** The president once took it for far behind, and let less and less through until its ledger was full. */
     @Test
     void afterwardsLargeCommandsNoLongerWait() {
