@@ -417,7 +417,8 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         if (state != now) {
             state = now;
             boolean isFine = now == State.SAFE || now == State.CLOSED;
-            var reason = !isFine && hasKeepAliveFailed ? "; the last keep-alive failed: " + lastFailure : "";
+            var silence = now == State.JEOPARDY ? "; Synod has not answered a keep-alive in time" : "";
+            var reason = !isFine && hasKeepAliveFailed ? "; the last keep-alive failed: " + lastFailure : silence;
             LOG.atLevel(isFine ? Level.INFO : Level.WARN).log("session state={}{}", now, reason);
             var current = List.copyOf(listeners); // a listener that is added later hears later changes only
             notifier.execute(() -> current.forEach(

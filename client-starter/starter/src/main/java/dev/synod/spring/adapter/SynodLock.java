@@ -20,7 +20,8 @@ import java.util.concurrent.locks.Lock;
  * with the session's next keep-alive. Until then, and if the thread is paused right after a check, only the fencing
  * token protects the data.
  *
- * <p>If Synod cannot be reached, the methods that lock throw {@link SynodException}, and nothing is locked.
+ * <p>If Synod cannot be reached, {@link #lock} and {@link #lockInterruptibly} wait until it answers. {@code tryLock}
+ * throws {@link SynodException}. At the beginning of an outage, it and {@link #unlock} may take about 10 s longer.
  */
 public class SynodLock implements Lock {
 

@@ -12,6 +12,7 @@ import org.springframework.http.client.ClientHttpResponse;
 /**
  * Adds the current thread's fencing token to HTTP requests, for a {@link FenceFilter} to check. Use it in clients of
  * services that guard the same names: {@code RestClient.builder().requestInterceptor(new FenceHeader())}.
+ * The header contains the lock's name, and goes to every host that this client calls or is redirected to.
  *
  * <p>A request fails if {@link CurrentLease#requireEnclosingValid} throws.
  */
