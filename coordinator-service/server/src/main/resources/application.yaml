@@ -47,7 +47,6 @@ spring:
     - org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration
 
 management:
-  server.ssl.enabled: false # if they have their own port: probes and scrapers have no certificate
   endpoints:
     access.default: none
     web.exposure.include: health,info,prometheus

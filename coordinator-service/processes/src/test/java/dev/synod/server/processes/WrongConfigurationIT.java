@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A start that cannot be: it ends at once, with an exit code of its own and one sentence. */
 @Timeout(60)
@@ -93,19 +94,21 @@ class WrongConfigurationIT {
         }
     }
 
-    @Test
-    void ofCallersCertificatesWithoutAnAuthorityIsToldInOneSentence() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"server.ssl", "management.server.ssl"})
+    void ofCallersCertificatesWithoutAnAuthorityIsToldInOneSentence(String ssl) throws Exception {
         var own = new CertificateBuilder().subject("CN=node").setIsCertificateAuthority(true).buildSelfSigned();
         var certificate = Files.writeString(directory.resolve("tls.crt"), own.getCertificatePEM());
         var key = Files.writeString(directory.resolve("tls.key"), own.getPrivateKeyPEM());
 
         refuses(
                 List.of(
-                        "--server.ssl.certificate=" + certificate,
-                        "--server.ssl.certificate-private-key=" + key,
-                        "--server.ssl.client-auth=want"),
-                "server.ssl.client-auth",
-                "server.ssl.trust-certificate");
+                        "--management.server.port=0",
+                        "--" + ssl + ".certificate=" + certificate,
+                        "--" + ssl + ".certificate-private-key=" + key,
+                        "--" + ssl + ".client-auth=want"),
+                ssl + ".client-auth",
+                ssl + ".trust-certificate");
     }
 
     @Test
