@@ -26,12 +26,14 @@ import java.util.concurrent.TimeUnit;
 record GuardedProgram(String what, List<String> command, PrintWriter err) {
 
     /** For the help of both verbs. */
-    static final String LIMITS = "These signals also go to the processes that the command has started, but not to"
-            + " daemons with a session of their own. Outside Linux, they miss all whose parent has ended."
-            + " If synod itself is paused, or killed by another signal, the"
-            + " command continues to run, and another client can take over after the TTL. Then only the fencing token"
-            + " prevents wrong writes. The same holds for processes that the command leaves behind when it ends by"
-            + " itself. It inherits no file descriptors above 2.";
+    static final String LIMITS = "These signals also go to the processes that the command has started. They miss one"
+            + " whose parent has ended if it has left the session, as a daemon does, or has cleared its environment, or"
+            + " if the system is not Linux. After a signal to the whole process group, the command may get SIGTERM too."
+            + " If it has ended by then, its processes get SIGTERM only after 4 of the 5 s.%n%n"
+            + "If synod itself is paused, or killed by another signal, the command continues to run, and another client"
+            + " can take over after the TTL. Then only the fencing token prevents wrong writes. The same holds for"
+            + " processes that the command leaves behind when it ends by itself; they delay the release by 1 s. The"
+            + " command inherits no file descriptors above 2.";
 
     /** How long a signal to this process may take to become an interrupt, on a busy machine. */
     private static final Duration UNTIL_INTERRUPT = Duration.ofSeconds(1);
@@ -99,7 +101,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         });
         try {
             CompletableFuture.anyOf(running.onExit(), lost).get();
-            if (!lost.isDone() && running.exitValue() != 0 && !family.members().isEmpty()) {
+            if (!lost.isDone() && !family.members().isEmpty()) {
                 // Ctrl-C reaches the whole group: a shell may have ended before this thread is interrupted.
                 lost.copy().completeOnTimeout("", UNTIL_INTERRUPT.toMillis(), TimeUnit.MILLISECONDS).get();
             }

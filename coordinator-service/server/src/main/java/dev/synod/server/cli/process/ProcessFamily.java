@@ -23,10 +23,10 @@ public record ProcessFamily(Process program, String variable) {
 
     /** The processes that run now. The program is the first, unless it has ended. */
     public List<ProcessHandle> members() {
-        var session = new LinuxProcess(ProcessHandle.current()).session();
+        var sessions = List.of(new LinuxProcess(ProcessHandle.current()).session(), Long.toString(program.pid()));
         var marked = ProcessHandle.allProcesses()
                 .map(LinuxProcess::new)
-                .filter(other -> other.hasVariable(variable) && other.session().equals(session))
+                .filter(other -> other.hasVariable(variable) && sessions.contains(other.session()))
                 .map(LinuxProcess::process);
         return ProcessTermination.withDescendants(Stream.concat(Stream.of(program.toHandle()), marked).toList());
     }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does a program end with its lease, whatever else happens? */
 @Timeout(60)
@@ -65,10 +67,13 @@ class GuardedProgramTest {
         assertThat(said.toString()).contains("it has expired");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"", "setsid"})
     @EnabledOnOs(OS.LINUX)
-    void aLossAlsoEndsAProcessWhoseParentHasEnded() {
-        int code = run("(" + WORKER + " &); touch left; exec sleep 20", () -> {
+    void aLossAlsoEndsAProcessWhoseParentHasEnded(String starter) throws IOException {
+        Files.writeString(directory.resolve("script"), "(" + WORKER + " &); touch left; exec sleep 20");
+
+        int code = run("exec " + starter + " sh script", () -> {
             Eventually.await("its start", () -> exists("ready") && exists("left"));
             return "it has expired";
         });
@@ -100,7 +105,7 @@ class GuardedProgramTest {
         var worker = Thread.currentThread();
         var cleansUp = WORKER.replace("touch stopped", "trap - TERM; touch begun; sleep 0.5; touch stopped");
 
-        run("echo $$ > shell; " + cleansUp + " & echo $! > worker; wait", () -> {
+        run("trap 'exit 0' TERM; echo $$ > shell; " + cleansUp + " & echo $! > worker; wait", () -> {
             Eventually.await("its start", () -> exists("ready") && directory.resolve("worker").toFile().length() > 0);
             ProcessHandle.of(pid("worker")).orElseThrow().destroy();
             Eventually.await("its clean-up", () -> exists("begun"));
