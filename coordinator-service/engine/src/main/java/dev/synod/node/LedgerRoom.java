@@ -9,6 +9,7 @@ import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.Slot;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -44,8 +45,15 @@ final class LedgerRoom {
     /** Paid back within 16 heartbeat intervals, or 128 while a member learns slowly. */
     private static final long MOST_DEBT = 16 * AT_LEAST;
 
+    private static final BinaryOperator<Slot> EARLIER = BinaryOperator.minBy(Slot::compareTo);
+
     private final ConsensusDriver consensus;
+
+    /** The bytes of decrees that cause a snapshot. */
     private final long bound;
+
+    /** How many decrees of a snapshot stay, if they are small. */
+    private final long kept;
 
     /** Bytes of small commands that may be proposed until the next heartbeat. They must not wait for large ones. */
     private long small;
@@ -55,10 +63,10 @@ final class LedgerRoom {
 
     private int closed;
 
-    /** @param bound the bytes of decrees that cause a snapshot */
-    LedgerRoom(ConsensusDriver consensus, long bound) {
+    LedgerRoom(ConsensusDriver consensus, NodeSettings.Ledger limits) {
         this.consensus = consensus;
-        this.bound = bound;
+        bound = limits.bytes();
+        kept = limits.kept();
         small = bound;
         large = bound;
     }
@@ -89,18 +97,39 @@ final class LedgerRoom {
     }
 
     /**
-     * Returns the last slot to truncate, at most {@code wanted}. An observer that is catching up would begin again
-     * without its next decrees, so they stay unless the ledger would soon be tight. A president keeps none: its clients
-     * would then go at the observer's pace.
+     * Returns the last slot to truncate after a snapshot. Some of its decrees stay, so that a node that is a little
+     * behind needs no snapshot. An observer that is catching up would begin again without its next decrees, so they
+     * stay too, unless the ledger would soon be tight. But not on a president: its clients would then go at the
+     * observer's pace.
      *
+     * @param through the last slot of the snapshot
+     * @param transferred the slot after which the receiver of an earlier snapshot needs decrees
      * @param learned the last slots that the readers have learned
      */
-    Slot sparing(Stream<Slot> learned, Slot wanted) {
-        if (consensus.isPresiding() || !isLarge()) {
-            return wanted;
+    Slot truncatable(Slot through, Optional<Slot> transferred, Stream<Slot> learned) {
+        var usual = new Slot(Math.max(0, through.number() - kept));
+        var needed = transferred.filter(slot -> !isTight()).stream();
+        if (!isLarge()) {
+            return needed.reduce(usual, EARLIER);
         }
-        return learned.filter(slot -> !slot.isBelow(consensus.truncated()) && 2 * bytesAfter(slot) <= 3 * bound)
-                .reduce(wanted, (one, other) -> other.isBelow(one) ? other : one);
+        var spared = learned.filter(slot ->
+                !consensus.isPresiding() && !slot.isBelow(consensus.truncated()) && 2 * bytesAfter(slot) <= 3 * bound);
+        return Stream.concat(needed, spared).reduce(firstNear(usual, through), EARLIER);
+    }
+
+    /** Returns the first slot of this range that {@link #isNear}; {@code last} if none is. */
+    private Slot firstNear(Slot first, Slot last) {
+        long low = first.number();
+        long high = last.number();
+        while (low < high) {
+            long middle = (low + high) / 2;
+            if (isNear(new Slot(middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return new Slot(high);
     }
 
     private long bytesAfter(Slot slot) {

@@ -155,7 +155,7 @@ public record NodeSettings(
      *
      * @param slots slots after the last snapshot that cause the next one
      * @param bytes approximate bytes of decrees in memory that cause an earlier snapshot
-     * @param kept slots to keep before the snapshot
+     * @param kept slots to keep before the snapshot. Of a ledger of {@code bytes} or more, at most an eighth of that
      */
     public record Ledger(long slots, long bytes, long kept) {
 

@@ -94,7 +94,7 @@ final class SnapshotService {
         var delivery = consensus.delivery();
         background = new BackgroundWork(ports.background(), loop);
         encoder = new StateEncoder(background, state, delivery::pause, delivery::resume);
-        room = new LedgerRoom(consensus, settings.limits().ledger().bytes());
+        room = new LedgerRoom(consensus, settings.limits().ledger());
         heartbeat = settings.heartbeat().toNanos();
         sender = new SnapshotSender(ports.transport(), consensus, room, heartbeat);
     }
@@ -245,7 +245,8 @@ final class SnapshotService {
         noRoomAt = Optional.empty();
         busy = false;
         if (stored.toInstall().isEmpty()) {
-            if (consensus.compactTo(stored.through(), room.sparing(learned.get(), truncatable(stored.through())))) {
+            var truncated = room.truncatable(stored.through(), sender.neededAfter(), learned.get());
+            if (consensus.compactTo(stored.through(), truncated)) {
                 last = stored.through();
                 isMarked = stored.isMarked();
                 failedAt = Optional.empty();
@@ -338,7 +339,7 @@ final class SnapshotService {
         if (!isNeeded(through) || through.isAbove(consensus.delivery().last())) {
             return Optional.empty();
         }
-        if (!consensus.compactTo(through, truncatable(through))) {
+        if (!consensus.compactTo(through, room.truncatable(through, sender.neededAfter(), Stream.empty()))) {
             return Optional.empty();
         }
         last = through;
@@ -354,17 +355,6 @@ final class SnapshotService {
     /** Whether a snapshot through this slot brings this node something. */
     private boolean isNeeded(Slot through) {
         return difference.isPresent() ? !through.isBelow(last) : through.isAbove(consensus.delivery().last());
-    }
-
-    /**
-     * Returns the last slot to truncate. Unless the ledger is too large, keeps decrees for nodes that are a little
-     * behind or are receiving an earlier snapshot.
-     */
-    private Slot truncatable(Slot through) {
-        long kept = through.number() - settings.limits().ledger().kept();
-        long wanted = room.isLarge() ? through.number() : kept;
-        long most = sender.neededAfter().map(Slot::number).orElse(Long.MAX_VALUE);
-        return new Slot(Math.max(0, room.isTight() ? through.number() : Math.min(wanted, most)));
     }
 
     // ---- sending

@@ -83,6 +83,37 @@ class SlowTransferTest {
         assertThat(alone.president().status().storage().ledgerBytes()).isLessThan(500_000);
     }
 
+    /**
+     * All voters take a snapshot at the same decree, and that may make an observer's source late. With a snapshot from
+     * its next source, a sidecar had the state in memory three times.
+     */
+    @Test
+    void anObserverThatMissedTheDecreeThatCausedASnapshotNeedsNone() {
+        var session = table.openSession();
+        table.start(JOINING);
+        table.advance(Duration.ofSeconds(3));
+        for (int event = 0; event < 20; event++) {
+            assertThat(table.wait(publish(session, "busy", 1))).isInstanceOf(Answer.Done.class);
+        }
+        table.advance(Duration.ofSeconds(1));
+        var observer = table.node(JOINING.number());
+        var parts = new ArrayList<PeerMessage>();
+        table.lose(message -> message instanceof PeerMessage.Part && !parts.add(message));
+        var voters = table.others(observer).stream().map(voter -> voter.status().self()).toList();
+        var source = observer.status().membership().source().orElseThrow();
+
+        voters.forEach(voter -> table.cut(voter, JOINING));
+        assertThat(table.wait(publish(session, "busy", 1))).isInstanceOf(Answer.Done.class);
+        table.advance(Duration.ofSeconds(3));
+        assertThat(table.president().status().storage().lastSnapshot())
+                .isGreaterThan(observer.status().appliedThrough());
+        voters.stream().filter(voter -> !voter.equals(source)).forEach(voter -> table.mend(voter, JOINING));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(observer.status().appliedThrough()).isEqualTo(table.president().status().appliedThrough());
+        assertThat(parts.size()).as("parts of a snapshot").isZero();
+    }
+
     /** The president once took it for far behind, and let less and less through until its ledger was full. */
     @Test
     void afterwardsLargeCommandsNoLongerWait() {
