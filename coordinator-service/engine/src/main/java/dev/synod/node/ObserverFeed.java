@@ -127,7 +127,7 @@ final class ObserverFeed {
         return Optional.ofNullable(readers.get(node))
                 .filter(reader -> reader.disk.isPresent())
                 .filter(reader -> reader.levels.own() >= consensus.configuration().level())
-                .filter(reader -> now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat)
+                .filter(reader -> isAlive(reader, now))
                 .map(reader -> reader.learned)
                 .orElse(Slot.ZERO);
     }
@@ -135,9 +135,11 @@ final class ObserverFeed {
     /** The last slots that the readers have learned, without those that were silent for long. */
     Stream<Slot> learned() {
         long now = ports.clock().nanos();
-        return readers.values().stream()
-                .filter(reader -> now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat)
-                .map(reader -> reader.learned);
+        return readers.values().stream().filter(reader -> isAlive(reader, now)).map(reader -> reader.learned);
+    }
+
+    private boolean isAlive(Reader reader, long now) {
+        return now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat;
     }
 
     /** Whether a reader has learned all that was chosen when it asked a short time before. */
@@ -164,7 +166,7 @@ final class ObserverFeed {
         var reader = readers.computeIfAbsent(from, node -> new Reader());
         reader.keepsUp = reader.target.isAbove(Slot.ZERO)
                 && follow.from().isAbove(reader.target)
-                && now - reader.heardAt <= HEARTBEATS_ALIVE * heartbeat;
+                && isAlive(reader, now);
         reader.target = consensus.chosenThrough();
         reader.heardAt = now;
         reader.address = follow.address();

@@ -1,6 +1,10 @@
 package dev.synod.server.cli.process;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -28,6 +32,29 @@ public record ProcessFamily(Process program, String variable) {
                 .map(LinuxProcess::new)
                 .filter(other -> other.hasVariable(variable) && sessions.contains(other.session()))
                 .map(LinuxProcess::process);
-        return ProcessTermination.withDescendants(Stream.concat(Stream.of(program.toHandle()), marked).toList());
+        return withDescendants(Stream.concat(Stream.of(program.toHandle()), marked).toList());
+    }
+
+    /** Those that still run. */
+    static List<ProcessHandle> alive(List<ProcessHandle> processes) {
+        return processes.stream().filter(one -> one.isAlive() && !new LinuxProcess(one).isZombie()).toList();
+    }
+
+    /** Those that still run, and their descendants. Reads the system's processes once, not once for each. */
+    static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        var next = new ArrayDeque<>(alive(processes));
+        var children = new HashMap<ProcessHandle, List<ProcessHandle>>();
+        if (!next.isEmpty()) {
+            ProcessHandle.allProcesses().forEach(process -> process.parent()
+                    .ifPresent(parent -> children.computeIfAbsent(parent, first -> new ArrayList<>()).add(process)));
+        }
+        var found = new LinkedHashSet<ProcessHandle>();
+        while (!next.isEmpty()) {
+            var process = next.remove();
+            if (found.add(process)) {
+                next.addAll(children.getOrDefault(process, List.of()));
+            }
+        }
+        return List.copyOf(found);
     }
 }

@@ -1,10 +1,7 @@
 package dev.synod.server.cli.process;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -31,7 +28,7 @@ public final class ProcessTermination {
 
     /** Ends all processes at once; {@code patience} is the time between SIGTERM and SIGKILL. */
     public static void ofAll(List<ProcessHandle> processes, Duration patience) {
-        end(() -> alive(processes), patience, new CompletableFuture<>());
+        end(() -> ProcessFamily.alive(processes), patience, new CompletableFuture<>());
     }
 
     /** Sends no signal. Waits until all have ended, the time is over, or {@code overdue} completes. */
@@ -43,7 +40,7 @@ public final class ProcessTermination {
         // Must be read before the first signal: a shell that has ended no longer has descendants.
         var first = find.get();
         first.forEach(ProcessHandle::destroy);
-        var left = new ArrayList<>(withDescendants(await(first, find, patience, overdue)));
+        var left = new ArrayList<>(ProcessFamily.withDescendants(await(first, find, patience, overdue)));
         if (!left.isEmpty()) {
             left.forEach(ProcessHandle::destroyForcibly);
             // After the kills, since a running parent could start more.
@@ -64,31 +61,9 @@ public final class ProcessTermination {
                 && !overdue.isDone()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-            left = alive(left);
+            left = ProcessFamily.alive(left);
             left = left.isEmpty() ? find.get() : left;
         }
         return left;
-    }
-
-    private static List<ProcessHandle> alive(List<ProcessHandle> processes) {
-        return processes.stream().filter(one -> one.isAlive() && !new LinuxProcess(one).isZombie()).toList();
-    }
-
-    /** Those that still run, and their descendants. Reads the system's processes once, not once for each. */
-    static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
-        var next = new ArrayDeque<>(alive(processes));
-        var children = new HashMap<ProcessHandle, List<ProcessHandle>>();
-        if (!next.isEmpty()) {
-            ProcessHandle.allProcesses().forEach(process -> process.parent()
-                    .ifPresent(parent -> children.computeIfAbsent(parent, first -> new ArrayList<>()).add(process)));
-        }
-        var found = new LinkedHashSet<ProcessHandle>();
-        while (!next.isEmpty()) {
-            var process = next.remove();
-            if (found.add(process)) {
-                next.addAll(children.getOrDefault(process, List.of()));
-            }
-        }
-        return List.copyOf(found);
     }
 }
