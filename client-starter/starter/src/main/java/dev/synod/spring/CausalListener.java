@@ -12,9 +12,9 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Calls the method for each event of a topic, one event after the other, and never before the events that caused it. Of
- * all processes that have this listener, one receives the events; the others take over if it fails. A durable cursor,
- * stored under the listener's name, remembers the last processed event. Listeners of different topics do not wait for
- * each other: if the order of two events matters, publish them in one topic.
+ * all processes that have this listener, one receives the events; another takes over if that one ends or loses its
+ * session. A durable cursor, stored under the listener's name, remembers the last processed event. Listeners of
+ * different topics do not wait for each other: if the order of two events matters, publish them in one topic.
  *
  * <p>The method may have these parameters, in any order: {@link Event}, {@link CausalStamp}, {@link Leadership}, and at
  * most one parameter of another type, into which the event's data is converted.

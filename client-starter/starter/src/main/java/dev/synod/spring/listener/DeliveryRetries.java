@@ -36,6 +36,15 @@ final class DeliveryRetries {
     Duration next(Throwable failed) {
         inRow++;
         var delay = retries.delay(inRow);
+        try {
+            log(failed, delay);
+        } catch (RuntimeException | Error notLogged) { // as with a full heap. The loop must go on
+            told = "";
+        }
+        return delay;
+    }
+
+    private void log(Throwable failed, Duration delay) {
         var cause = failed instanceof DeliveryException ? "event " + sequence : failed.getClass().getName();
         if (cause.equals(told)) {
             LOG.debug("listener {} failed again, trying again in {}", listener.name(), delay, failed);
@@ -43,7 +52,6 @@ final class DeliveryRetries {
             told = cause;
             tell(failed, DurationText.format(delay));
         }
-        return delay;
     }
 
     private void tell(Throwable failed, String delay) {
@@ -56,7 +64,7 @@ final class DeliveryRetries {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
                             + " cluster was set up again from scratch, set token and passed of its row in synod_cursor"
-                            + " to 0",
+                            + " to 0 now. Once the cluster's tokens are larger, a reader would skip events",
                     listener.name(), delay, failed);
         } else if (failed instanceof CursorChangedException) {
             LOG.warn(
@@ -66,7 +74,8 @@ final class DeliveryRetries {
         } else if (failed instanceof CursorBeyondTopicException) {
             LOG.error(
                     "listener {} has stopped: {}. It goes on once you correct passed of its row in synod_cursor, for"
-                            + " example to 0 if the cluster is new. Do that before you restart the application",
+                            + " example to 0 if the cluster is new. Do that now: once the topic is longer, the next"
+                            + " reader goes on there and skips the events before",
                     listener.name(), failed.getMessage());
         } else if (failed instanceof SynodException.Refused refused && refused.type() == ProblemType.TRIMMED) {
             LOG.error(

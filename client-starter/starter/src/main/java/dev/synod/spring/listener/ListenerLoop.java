@@ -211,6 +211,8 @@ final class ListenerLoop {
         long first = listener.from() == From.EARLIEST ? bounds.earliest() : bounds.latest(this::goesOn);
         if (goesOn()) { // else the search for the last event may have ended early
             dependencies.cursor().begin(reader, first);
+            LOG.info("listener {} had no cursor, and begins at event {} of {}",
+                    reader.name(), first + 1, reader.topic());
         }
         return first;
     }

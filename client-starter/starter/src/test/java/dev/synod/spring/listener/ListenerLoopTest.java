@@ -115,6 +115,46 @@ class ListenerLoopTest {
         assertThat(log).contains("newest skipped event 6").doesNotContain("newest has processed event 6");
     }
 
+    /** The loop would end, and its lead would keep all other processes from reading. */
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aFailureWhoseMessageThrowsIsLoggedAndTriedAgain(CapturedOutput log) throws NoSuchMethodException {
+        var retries = new DeliveryRetries(listener(), new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 2));
+        var failure = new DeliveryException("as the test says", new BrokenException());
+
+        assertThat(retries.next(failure)).isPositive();
+        retries.skipped(Topic.event("orders", 6), failure);
+
+        assertThat(log).contains("newest failed with event", "newest skipped event 6", "BrokenException", "no order");
+    }
+
+    @Test
+    void aHeapThatIsTooFullForTheLogDoesNotEndTheLoop() throws NoSuchMethodException {
+        var retries = new DeliveryRetries(listener(), new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0));
+
+        assertThat(retries.next(new UnloggableException())).isPositive();
+    }
+
+    private static final class BrokenException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("no order");
+        }
+    }
+
+    private static final class UnloggableException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public StackTraceElement[] getStackTrace() {
+            throw new InternalError("in place of an OutOfMemoryError, which would end JUnit");
+        }
+    }
+
     private Listener listener() throws NoSuchMethodException {
         var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), JsonMapper.shared());
         return new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
