@@ -78,6 +78,7 @@ logging:
     # Synod itself reports a failed start in one line.
     org.springframework.boot.SpringApplication: off
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: off
+    org.apache.catalina.loader.WebappClassLoaderBase: error # it warns of the threads that then still run
     org.springframework.boot.tomcat.servlet.DeferredServletContainerInitializers: off
     org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
     org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext: error

@@ -337,6 +337,8 @@ class CommandLineIT {
             status --url a_b:7171       | Give the service an alias without one
             demo --rounds 0             | --rounds must be 1 or more
             server name=value           | write settings as --property=value
+            server --synod.node.id 1    | write settings as --property=value
+            demo --data pom.xml         | no directory can be made at pom.xml
             """)
     void aWrongLineIsToldInASentenceWithAHint(String line, String hint) {
         var wrong = Verb.run(line.split(" "));

@@ -47,10 +47,29 @@ class WrongConfigurationIT {
             --server.port=high | server.port | write a whole number
             --server.address=no.such.host.invalid | server.address | of this machine
             --server.address=0.0.0.0 | server.address | Set synod.security.callers
+            --spring.config.location=no-such.yaml | no-such.yaml | Correct the path
+            --spring.config.import=no-such/ | no-such/ | Correct the path
             """)
     void isToldInOneSentenceThatNamesTheSettingAndWhatToChange(String settings, String setting, String change)
             throws IOException {
         refuses(List.of(settings.split(" ")), setting, change);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a: 1%npassword: [secret | line 2
+            a: 1%na: 2              | duplicate key a
+            a: ä                    | UTF-8
+            """)
+    void ofAFileThatIsNoYamlIsToldInOneSentence(String content, String fault) throws IOException {
+        var file = Files.writeString(directory.resolve("own.yaml"), content.formatted(), StandardCharsets.ISO_8859_1);
+
+        refuses(List.of("--spring.config.import=" + file), "YAML", fault);
+    }
+
+    @Test
+    void ofCallersThatAreNotThereIsToldInOneSentenceAlsoWithPeers() throws IOException {
+        refuses(List.of("--synod.peer.port=" + Ports.free(), "--synod.security.callers=no-such"), "no-such", "callers");
     }
 
     @Test
@@ -140,7 +159,7 @@ class WrongConfigurationIT {
 
             assertThat(told.lines()).as(told).singleElement().asString().startsWith("synod: ")
                     .contains(setting, change);
-            assertThat(logged).as("standard output").doesNotContain("ERROR").doesNotContain("Exception");
+            assertThat(logged).as("standard output").doesNotContain("ERROR", "Exception", "memory leak");
             assertThat(process.onExit().join().exitValue()).isEqualTo(WRONG_SETTING);
         } finally {
             process.destroyForcibly();

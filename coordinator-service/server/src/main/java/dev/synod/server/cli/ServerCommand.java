@@ -1,5 +1,6 @@
 package dev.synod.server.cli;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -8,6 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
 /** Runs a node. This class only provides the help: {@link SynodCli} passes settings to the server unparsed. */
 @Command(
@@ -48,6 +50,10 @@ final class ServerCommand implements Callable<Integer> {
     @Parameters(paramLabel = "--property=value", arity = "0..*", description = "settings")
     private List<String> settings = List.of();
 
+    /** Keeps the parser from calling right settings unknown, if another one is written with a blank. */
+    @Unmatched
+    private List<String> options = new ArrayList<>();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -60,6 +66,6 @@ final class ServerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         throw new CommandLine.ParameterException(
-                spec.commandLine(), "write settings as --property=value, not as " + settings);
+                spec.commandLine(), "write settings as --property=value, with = and no blank");
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,6 +9,8 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationFailedEvent;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
@@ -62,11 +65,20 @@ public final class ServerLauncher {
                 context -> context.getBeanFactory().registerSingleton("departure", shutdown),
                 new SettingsReader());
         if (!AotContext.isBeingDrawn()) {
+            application.addListeners(ServerLauncher::silenceSpringAfterFailure);
             application.addInitializers(
                     context -> log.start((LoggerContext) LoggerFactory.getILoggerFactory()),
                     context -> ApiAddress.refuseTakenPort(context.getEnvironment()));
         }
         return application;
+    }
+
+    /** {@link #refuse} reports a failed start. Spring would too, if it could not read the levels of the log. */
+    private static void silenceSpringAfterFailure(ApplicationEvent event) {
+        if (event instanceof ApplicationFailedEvent) {
+            ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(SpringApplication.class.getPackageName())
+                    .setLevel(Level.OFF);
+        }
     }
 
     /**

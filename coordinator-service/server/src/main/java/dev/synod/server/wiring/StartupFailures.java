@@ -12,10 +12,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.web.server.PortInUseException;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.yaml.snakeyaml.constructor.DuplicateKeyException;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 
 /** Explains in one sentence why an instance cannot start: which setting is wrong, and what to change. */
 final class StartupFailures {
@@ -46,6 +50,10 @@ final class StartupFailures {
                 wrongSetting(unreadable(unread));
             case NoSuchSslBundleException unknown -> wrongSetting("a setting names the SSL bundle '"
                     + unknown.getBundleName() + "', which does not exist. Define it under spring.ssl.bundle");
+            case ConfigDataNotFoundException missing -> wrongSetting("spring.config.location or spring.config.import"
+                    + " names " + missing.getReferenceDescription() + ", which does not exist. Correct the path");
+            case YAMLException wrong -> wrongSetting("a file of settings, such as application.yaml, is not valid YAML. "
+                    + remedy(wrong));
             case PortInUseException taken -> wrongSetting(taken(taken.getPort()));
             case BindException refused -> wrongSetting(notOurs(refused));
             case FileNotFoundException missing -> unreadable(String.valueOf(missing.getMessage()));
@@ -67,6 +75,15 @@ final class StartupFailures {
         var name = property == null ? unread.getName().toString() : property.getName().toString();
         var value = property == null ? "" : " is '" + property.getValue() + "', which";
         return name + value + " cannot be read: " + expected(unread.getTarget().getType().toClass());
+    }
+
+    /** The parser does not know the file's name. Its own text is left out, since it may quote a password. */
+    private static String remedy(YAMLException wrong) {
+        if (wrong instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
+            var problem = marked instanceof DuplicateKeyException ? ": " + marked.getProblem() : "";
+            return "Correct line " + (marked.getProblemMark().getLine() + 1) + " or the one before" + problem;
+        }
+        return "Check that it is text in UTF-8";
     }
 
     /** Of a file that a setting names, such as a certificate. Others are unexpected failures. */

@@ -1,7 +1,9 @@
 package dev.synod.server.wiring;
 
 import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -22,6 +24,8 @@ import org.springframework.core.env.StandardEnvironment;
 final class UnknownSettingCheck {
 
     private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("synod");
+
+    private static final List<String> OF_SPRING = List.of("server.port", "server.address");
 
     /**
      * Variables that Kubernetes adds for services whose names begin with synod. {@code SYNOD_PEER_PORT} stays a
@@ -46,21 +50,33 @@ final class UnknownSettingCheck {
                                 .orElse("Remove it. The settings are " + String.join(", ", names)));
             });
             if (source instanceof CommandLinePropertySource<?> arguments) {
-                Stream.of(arguments.getPropertyNames()).forEach(this::refuseShortened);
+                Stream.of(arguments.getPropertyNames()).forEach(this::refuseOption);
             }
         }
     }
 
-    /** Other verbs have options such as {@code --data-dir}. Here it would leave the data in another directory. */
-    private void refuseShortened(String option) {
-        var meant = Stream.concat(Stream.of("server.port", "server.address"), names.stream())
-                .filter(name -> name.endsWith("." + option))
+    /**
+     * Refuses a shortened or mistyped option. Other verbs have {@code --data-dir}; here it would leave the data in
+     * another directory.
+     */
+    private void refuseOption(String option) {
+        var meant = Stream.concat(OF_SPRING.stream(), names.stream())
+                .filter(name -> name.endsWith("." + option) || (OF_SPRING.contains(name) && isMistyped(option, name)))
                 .map(name -> "--" + name)
                 .toList();
         if (!meant.isEmpty()) {
             throw new InvalidServerSettingException(
                     "--" + option + " is not a setting. Did you mean " + String.join(" or ", meant) + "?");
         }
+    }
+
+    /** Whether Spring would not bind it, and one letter is wrong or two have changed places. */
+    private static boolean isMistyped(String written, String name) {
+        var letters = letters(written);
+        var right = letters(name);
+        boolean hasSameLetters = Arrays.equals(letters.chars().sorted().toArray(), right.chars().sorted().toArray());
+        return distance(letters, right) <= (hasSameLetters ? 2 : 1)
+                && !ConfigurationPropertyName.adapt(written, '.').equals(ConfigurationPropertyName.of(name));
     }
 
     private static String hint(String written, PropertySource<?> source) {
@@ -92,8 +108,11 @@ final class UnknownSettingCheck {
      */
     private boolean looksLikeSetting(String written) {
         var dotted = written.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", ".");
-        return letters(written).startsWith(ROOT.toString())
-                && (groups().anyMatch(group -> dotted.startsWith(group + ".")) || similar(written).isPresent());
+        if (!letters(written).startsWith(ROOT.toString())) {
+            var firstWord = dotted.split("\\.", 2)[0];
+            return isMistyped(firstWord, ROOT.toString()) && similar(written).isPresent();
+        }
+        return groups().anyMatch(group -> dotted.startsWith(group + ".")) || similar(written).isPresent();
     }
 
     /** Checks only variables of known groups: others, such as SYNOD_JAVA, belong to the launcher or to scripts. */

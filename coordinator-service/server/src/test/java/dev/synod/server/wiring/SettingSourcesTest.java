@@ -37,6 +37,8 @@ class SettingSourcesTest {
         "synod-security-callers, synod.security.callers",
         "synod/security/callers, synod.security.callers",
         "synodSecurityCallers, synod.security.callers",
+        "sinod.security.callers, synod.security.callers",
+        "snyod.node.data-dir, synod.node.data-dir",
         "synod-events-bytesPerTopic, synod.events.bytes-per-topic"
     })
     void anArgumentThatSpringWouldNotBindIsRefusedWithTheRightSpelling(String written, String right) {
@@ -63,7 +65,7 @@ class SettingSourcesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SYNOD_JAVA", "SYNOD_TOKEN", "synod-database-password", "pod.node.id"})
+    @ValueSource(strings = {"SYNOD_JAVA", "SYNOD_TOKEN", "synod-database-password", "pod.node.id", "sync.id"})
     void otherFilesOfAConfigTreeAreLeftAlone(String name) throws IOException {
         write(name, "x");
 

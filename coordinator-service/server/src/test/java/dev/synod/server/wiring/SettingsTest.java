@@ -280,8 +280,15 @@ class SettingsTest {
         }
 
         @ParameterizedTest
-        @CsvSource({"port, --server.port or --synod.peer.port", "node.data-dir, --synod.node.data-dir"})
-        void thatIsShortenedOnTheCommandLineIsNotPassedOver(String option, String meant) {
+        @CsvSource({
+            "port, --server.port or --synod.peer.port",
+            "node.data-dir, --synod.node.data-dir",
+            "sever.port, --server.port",
+            "server.prot, --server.port",
+            "server-port, --server.port",
+            "server.adress, --server.address"
+        })
+        void thatIsShortenedOrMistypedOnTheCommandLineIsNotPassedOver(String option, String meant) {
             var environment = new StandardEnvironment();
             environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource("--" + option + "=1"));
 

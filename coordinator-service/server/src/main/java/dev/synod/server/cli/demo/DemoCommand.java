@@ -6,6 +6,7 @@ import dev.synod.server.cli.process.StopSignal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,12 @@ public final class DemoCommand implements Callable<Integer> {
         if (data.isEmpty()) {
             return Files.createTempDirectory("synod-demo-");
         }
-        var directory = Files.createDirectories(data.get()).toAbsolutePath();
+        var directory = data.get().toAbsolutePath();
+        try {
+            Files.createDirectories(directory);
+        } catch (FileSystemException refused) {
+            throw wrong("no directory can be made at " + data.get() + ". Give --data a path where you may write");
+        }
         try (var content = Files.list(directory)) {
             if (content.findAny().isPresent()) {
                 throw wrong("--data must be a new or an empty directory, but " + directory + " is not empty");
@@ -113,7 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
             // .ci/run reads the median.
             out.println("All steps succeeded. Time from a kill to the next answered write: median "
                     + median.toMillis() + " ms of " + rounds + (rounds == 1 ? " round." : " rounds."));
-            if (!once) {
+            if (!once && !out.checkError()) { // without a reader, nobody would know that the nodes run
                 keepUp(cluster, out);
             }
         } catch (DemoFailedException failed) {
