@@ -196,6 +196,10 @@ final class Client {
         }
     }
 
+    boolean isStopping() {
+        return state == State.STOPPING;
+    }
+
     boolean hasStopped() {
         return state == State.STOPPED;
     }

@@ -96,7 +96,7 @@ public final class RunUser implements Client.Activity {
                 found(run);
             } else if (tries > 1 && chance.happens(0.3) && outcome.filter(RunUser::isUnderWay).isPresent()) {
                 long ttl = tenancy.ttl().toNanos();
-                client.sleep(Math.min(chance.around(ttl), 2 * ttl), () -> claim(tries - 1));
+                client.sleep(Math.min(chance.around(ttl), 2 * ttl), () -> claimAgain(tries - 1));
             } else if (outcome.isPresent() && outcome.get() instanceof Outcome.JobPaused) {
                 client.world().marks().reached(Mark.RUN_PAUSED);
                 client.sleep(chance.around(PAUSE), this::resume); // the client that paused it may never do it
@@ -105,6 +105,15 @@ public final class RunUser implements Client.Activity {
                 client.ask(Looking.run(job, firing, client.patience()), reply -> done.run());
             }
         });
+    }
+
+    /** With a slow clock, a wait and a long run together outlast the time for clients to end (seed 4023609). */
+    private void claimAgain(int tries) {
+        if (client.isStopping()) {
+            done.run();
+        } else {
+            claim(tries);
+        }
     }
 
     /** Another has it, whose session may end before the run does. */
