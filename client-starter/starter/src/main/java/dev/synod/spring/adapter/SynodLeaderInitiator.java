@@ -206,7 +206,7 @@ public final class SynodLeaderInitiator
         isPublishing = true;
         try {
             events.publishEvent(event);
-        } catch (RuntimeException failed) {
+        } catch (Throwable failed) {
             if (event instanceof OnRevokedEvent) {
                 stopEndpoints();
             }

@@ -284,6 +284,12 @@ public final class CallEnd {
         } catch (CancellationException | InterruptedException e) {
             over.accept(null, e);
             return;
+        } catch (RuntimeException | Error unreadable) { // for example, if the message of its failure throws
+            if (!future.isDone()) {
+                throw unreadable;
+            }
+            over.accept(null, unreadable);
+            return;
         }
         over.accept(value, null);
     }

@@ -274,7 +274,7 @@ final class ScheduledRunGuard implements LeaseSource {
     private static String detail(Throwable failure) {
         try {
             return String.valueOf(failure.toString());
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException | StackOverflowError unreadable) {
             return failure.getClass().getName();
         }
     }

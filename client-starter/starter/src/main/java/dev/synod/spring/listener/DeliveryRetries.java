@@ -5,6 +5,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import dev.synod.client.SynodException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,10 +57,10 @@ final class DeliveryRetries {
 
     private void tell(Throwable failed, String delay) {
         if (failed instanceof DeliveryException) {
-            LOG.warn(
+            withTrace(failed, trace -> LOG.warn(
                     "listener {} failed with event {} of {}, which is delivered again in {}; later events wait."
                             + " Correct {}, or set synod.client.listener.skip-after to skip such events",
-                    listener.name(), sequence, listener.topic(), delay, listener.method(), failed);
+                    listener.name(), sequence, listener.topic(), delay, listener.method(), trace));
         } else if (failed instanceof StaleReaderException) {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
@@ -92,10 +93,19 @@ final class DeliveryRetries {
     }
 
     void skipped(Event event, DeliveryException failed) {
-        LOG.error(
+        withTrace(failed, trace -> LOG.error(
                 "listener {} skipped event {} of {}, {}, after {} failures: it has not been processed",
-                listener.name(), event.sequence(), event.topic(), event.id(), ofEvent, failed);
+                listener.name(), event.sequence(), event.topic(), event.id(), ofEvent, trace));
         none();
+    }
+
+    /** If the message of an application's exception throws, the logger does too. Then that failure is the trace. */
+    private static void withTrace(Throwable failed, Consumer<Throwable> line) {
+        try {
+            line.accept(failed);
+        } catch (RuntimeException | StackOverflowError unprintable) {
+            line.accept(unprintable);
+        }
     }
 
     void passed(Event event) {

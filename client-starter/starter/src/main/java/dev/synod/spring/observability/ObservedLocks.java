@@ -7,6 +7,7 @@ import io.micrometer.common.KeyValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Observes how locks are acquired and held. */
@@ -52,12 +53,19 @@ final class ObservedLocks implements Locks {
     }
 
     private Optional<HeldLock> take(String name, Supplier<Optional<HeldLock>> taking) {
-        var held = observations.observe(about(SynodObservation.LOCK, name), context -> {
-            var taken = taking.get();
-            context.with(taken.isPresent() ? SynodOutcome.TAKEN : SynodOutcome.NOT_FREE);
-            return taken;
-        });
-        return held.map(this::observed);
+        var granted = new AtomicReference<Optional<HeldLock>>(Optional.empty());
+        try {
+            var held = observations.observe(about(SynodObservation.LOCK, name), context -> {
+                var taken = taking.get();
+                granted.set(taken);
+                context.with(taken.isPresent() ? SynodOutcome.TAKEN : SynodOutcome.NOT_FREE);
+                return taken;
+            });
+            return held.map(this::observed);
+        } catch (RuntimeException | Error failed) {
+            granted.get().ifPresent(HeldLock::close); // a handler has thrown, so the caller never gets the lock
+            throw failed;
+        }
     }
 
     private SynodObservationContext about(SynodObservation observed, String name) {

@@ -7,6 +7,7 @@ import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Observes runs from their claim to their end. */
 record ObservedRuns(Runs runs, Observations observations) implements Runs {
@@ -14,12 +15,18 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
         var run = observations.begin(observations.of(SynodObservation.RUN).with(SynodKey.JOB, claim.job()));
+        var granted = new AtomicReference<Optional<ClaimedRun>>(Optional.empty());
         Optional<ClaimedRun> claimed;
         try {
-            claimed = run.within(() -> runs.claim(claim));
-        } catch (RuntimeException unanswered) {
-            run.end(isPaused(unanswered) ? SynodOutcome.SKIPPED : SynodOutcome.FAILED);
-            throw unanswered;
+            claimed = run.within(() -> {
+                granted.set(runs.claim(claim));
+                return granted.get();
+            });
+        } catch (RuntimeException | Error failed) {
+            // If a handler has thrown, the caller never gets the run.
+            granted.get().ifPresent(mine -> mine.failed("its observation threw " + failed.getClass().getName()));
+            run.end(isPaused(failed) ? SynodOutcome.SKIPPED : SynodOutcome.FAILED);
+            throw failed;
         }
         if (claimed.isEmpty()) {
             run.end(SynodOutcome.ELSEWHERE);
@@ -31,7 +38,7 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
         return Optional.of(new Observed(mine, run));
     }
 
-    private static boolean isPaused(RuntimeException unanswered) {
+    private static boolean isPaused(Throwable unanswered) {
         return unanswered instanceof SynodException.Refused refused && refused.type() == ProblemType.JOB_PAUSED;
     }
 

@@ -210,7 +210,7 @@ class SynodLeaderInitiatorTest {
         initiator.setBeanFactory(new StaticListableBeanFactory(Map.of("roles", roles)));
         whileWithdrawing = () -> heard.add("withdrawn");
         whileRevoked = () -> {
-            throw new IllegalStateException("cannot stop");
+            throw new NoClassDefFoundError("cannot stop");
         };
         initiator.start();
         initiator.stand();

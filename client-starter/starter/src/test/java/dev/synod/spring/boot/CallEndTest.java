@@ -2,6 +2,7 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
@@ -118,6 +119,39 @@ class CallEndTest {
             assertThat(published).isEmpty();
             assertThat(result).isNotNull();
         });
+    }
+
+    /** A plain future asks the failure for its text when it builds the {@code ExecutionException}. */
+    @Test
+    void itIsOverAlthoughItsFailureHasNoEndOfText() {
+        with((importer, advice) -> {
+            importer.endlessFailure();
+
+            AnnotationsTest.await(() -> cluster.story.stream().anyMatch(line -> line.startsWith("failed")));
+            AnnotationsTest.await(() -> cluster.held.isEmpty() && ended(advice) == 1);
+            assertThat(published).isEmpty();
+        });
+    }
+
+    @Test
+    void aRunFailsAlthoughItsExceptionHasNoEndOfText() {
+        with((importer, advice) -> {
+            var thrown = catchThrowable(importer::endlessException);
+
+            assertThat(thrown.getClass()).isEqualTo(EndlessException.class);
+            assertThat(cluster.story).anyMatch(line -> line.startsWith("failed") && line.contains("EndlessException"));
+        });
+    }
+
+    /** Its text contains itself. */
+    private static final class EndlessException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            return "failed: " + this;
+        }
     }
 
     /** The JDK skips the action of a dependent stage that is already complete. */
@@ -304,6 +338,20 @@ class CallEndTest {
             thread.setDaemon(true);
             thread.start();
             return task;
+        }
+
+        @Guarded
+        public Future<String> endlessFailure() {
+            var task = new FutureTask<String>(() -> {
+                throw new EndlessException();
+            });
+            task.run();
+            return task;
+        }
+
+        @Guarded
+        public String endlessException() {
+            throw new EndlessException();
         }
 
         @Guarded

@@ -143,6 +143,11 @@ class ListenerLoopTest {
         public String getMessage() {
             throw new IllegalStateException("no order");
         }
+
+        @Override
+        public String toString() {
+            return "harmless";
+        }
     }
 
     private static final class UnloggableException extends RuntimeException {
