@@ -58,6 +58,7 @@ class WrongConfigurationIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             a: 1%npassword: [secret | line 2
+            a: "open%nb: 1%nc: 2    | lines 1 to 3
             a: 1%na: 2              | duplicate key a
             a: ä                    | UTF-8
             """)

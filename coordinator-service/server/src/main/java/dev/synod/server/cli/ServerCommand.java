@@ -47,10 +47,12 @@ import picocli.CommandLine.Unmatched;
         })
 final class ServerCommand implements Callable<Integer> {
 
+    @SuppressWarnings("UnusedVariable") // for the help
     @Parameters(paramLabel = "--property=value", arity = "0..*", description = "settings")
     private List<String> settings = List.of();
 
     /** Keeps the parser from calling right settings unknown, if another one is written with a blank. */
+    @SuppressWarnings("UnusedVariable")
     @Unmatched
     private List<String> options = new ArrayList<>();
 

@@ -50,8 +50,8 @@ final class StartupFailures {
                 wrongSetting(unreadable(unread));
             case NoSuchSslBundleException unknown -> wrongSetting("a setting names the SSL bundle '"
                     + unknown.getBundleName() + "', which does not exist. Define it under spring.ssl.bundle");
-            case ConfigDataNotFoundException missing -> wrongSetting("spring.config.location or spring.config.import"
-                    + " names " + missing.getReferenceDescription() + ", which does not exist. Correct the path");
+            case ConfigDataNotFoundException missing -> wrongSetting("a setting under spring.config names "
+                    + missing.getReferenceDescription() + ", which does not exist. Correct the path");
             case YAMLException wrong -> wrongSetting("a file of settings, such as application.yaml, is not valid YAML. "
                     + remedy(wrong));
             case PortInUseException taken -> wrongSetting(taken(taken.getPort()));
@@ -81,7 +81,10 @@ final class StartupFailures {
     private static String remedy(YAMLException wrong) {
         if (wrong instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
             var problem = marked instanceof DuplicateKeyException ? ": " + marked.getProblem() : "";
-            return "Correct line " + (marked.getProblemMark().getLine() + 1) + " or the one before" + problem;
+            int last = marked.getProblemMark().getLine() + 1;
+            // The parser may notice an open quote only at the end of the file.
+            int first = marked.getContextMark() == null ? last : marked.getContextMark().getLine() + 1;
+            return "Look at " + (first < last ? "lines " + first + " to " : "line ") + last + problem;
         }
         return "Check that it is text in UTF-8";
     }
