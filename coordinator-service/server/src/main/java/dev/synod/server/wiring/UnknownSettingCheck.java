@@ -72,11 +72,13 @@ final class UnknownSettingCheck {
 
     /** Whether Spring would not bind it, and one letter is wrong or two have changed places. */
     private static boolean isMistyped(String written, String name) {
-        var letters = letters(written);
-        var right = letters(name);
-        boolean hasSameLetters = Arrays.equals(letters.chars().sorted().toArray(), right.chars().sorted().toArray());
-        return distance(letters, right) <= (hasSameLetters ? 2 : 1)
+        int distance = distance(letters(written), letters(name));
+        return (distance <= 1 || (distance == 2 && Arrays.equals(sortedLetters(written), sortedLetters(name))))
                 && !ConfigurationPropertyName.adapt(written, '.').equals(ConfigurationPropertyName.of(name));
+    }
+
+    private static int[] sortedLetters(String name) {
+        return letters(name).chars().sorted().toArray();
     }
 
     private static String hint(String written, PropertySource<?> source) {
