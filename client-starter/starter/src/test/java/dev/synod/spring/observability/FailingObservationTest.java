@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,13 @@ class FailingObservationTest {
     private static final Map<String, Object> LEASE = Map.of("name", "ledger", "fencingToken", 7L, "isValid", true);
 
     private final List<String> calls = new ArrayList<>();
+    private final ObservationRegistry registry = ObservationRegistry.create();
+
+    /** Micrometer leaves a scope open if a handler throws at its end, and all registries of a thread share it. */
+    @AfterEach
+    void forgetTheScope() {
+        registry.setCurrentObservationScope(null);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"close synod.lock", "stop synod.lock", "start synod.hold"})
@@ -50,7 +58,6 @@ class FailingObservationTest {
     }
 
     private Observations failingAt(String step) {
-        var registry = ObservationRegistry.create();
         registry.observationConfig().observationHandler(new FailingHandler(step));
         return new Observations(
                 () -> registry, () -> null, () -> fake(SynodSession.class, Map.of("session", Optional.empty())));
