@@ -103,6 +103,7 @@ final class PendingCommands {
     private final CommandQueue<Pending> unsent = new CommandQueue<>();
     private Ballot current = Ballot.ZERO;
     private long lastNumber;
+    private long ownProposed;
     private long bytes;
     private int level = FeatureLevel.FIRST;
 
@@ -150,8 +151,11 @@ final class PendingCommands {
      * follows from the reports which it got.
      */
     void submitOwn(Command command, Instant at, long now, CompletableFuture<Answer<Outcome>> answer) {
-        long within = PATIENCES_FOR_OWN * settings.patience().toNanos();
-        add(envelope(command, at), now + within, answer, Validity.IN_THIS_PRESIDENCY);
+        add(envelope(command, at), now + limitOfOwn(), answer, Validity.IN_THIS_PRESIDENCY);
+    }
+
+    private long limitOfOwn() {
+        return PATIENCES_FOR_OWN * settings.patience().toNanos();
     }
 
     private CommandEnvelope envelope(Command command, Instant at) {
@@ -166,8 +170,28 @@ final class PendingCommands {
             answer.complete(new Answer.Overloaded<>());
             return;
         }
-        add(new Pending(number, command, answer, validity, counters.commands().arrival(envelope.at())));
-        timeouts.limit(answer, deadline, () -> timeOut(number));
+        var request = new Pending(number, command, answer, validity, counters.commands().arrival(envelope.at()));
+        add(request);
+        if (validity == Validity.IN_THIS_PRESIDENCY) {
+            limitOwn(request, deadline);
+        } else {
+            timeouts.limit(answer, deadline, () -> timeOut(number));
+        }
+    }
+
+    /**
+     * A command of the president gets more time while those before it are proposed. If it were given up and submitted
+     * again, it would lose its place to later ones, possibly each time.
+     */
+    private void limitOwn(Pending request, long deadline) {
+        long proposedBefore = ownProposed;
+        timeouts.limit(request.answer, deadline, () -> {
+            if (!request.answer.isDone() && request.sentIn.isEmpty() && ownProposed > proposedBefore) {
+                limitOwn(request, deadline + limitOfOwn());
+            } else {
+                timeOut(request.number);
+            }
+        });
     }
 
     long bytes() {
@@ -227,6 +251,9 @@ final class PendingCommands {
             var request = unsent.next(admitted).orElseThrow();
             request.sentIn = Optional.of(current);
             request.sentAt = now;
+            if (request.validity == Validity.IN_THIS_PRESIDENCY) {
+                ownProposed++;
+            }
             taken.add(new Numbered(request.number, request.command));
             bytes += request.command.size();
         }

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.node.CommandEnvelope.EncodedCommand;
 import dev.synod.node.CommandQueue.Admitted;
@@ -11,6 +12,7 @@ import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +25,14 @@ class PendingCommandsTest {
     private static final Ballot FIRST = new Ballot(1, new NodeId(1));
     private static final Ballot SECOND = new Ballot(2, new NodeId(2));
 
+    /** Four patience times. */
+    private static final long LIMIT_OF_OWN = Duration.ofMillis(200).toNanos();
+
+    private final Timeouts timeouts = new Timeouts();
     private final PendingCommands pendingCommands = new PendingCommands(
             SingleNode.settings(Duration.ofMillis(10), Duration.ofMillis(50)),
             (to, message) -> {},
-            new Timeouts(),
+            timeouts,
             new NodeCounters(),
             1,
             () -> false);
@@ -96,6 +102,38 @@ class PendingCommandsTest {
         }
 
         assertThat(pendingCommands.hasUnsent(Admitted.ALL)).isFalse();
+    }
+
+    /** Found by the simulation at seed 4024982: an expiry was given up just before its turn, and queued again. */
+    @Test
+    void aCommandOfThePresidentKeepsItsPlaceWhileThoseBeforeItAreProposed() {
+        submitOwnAndProposeOne(3);
+
+        timeouts.runDue(LIMIT_OF_OWN);
+
+        assertThat(answers.get(0)).isCompletedWithValueMatching(answer -> answer instanceof Answer.Unknown);
+        assertThat(pendingCommands.takeUnsent(9, Admitted.ALL, 0).stream().map(PendingCommands.Numbered::number))
+                .containsExactly(2L, 3L);
+    }
+
+    /** Until then, the keep-alives of a session that it would end get no answer. */
+    @Test
+    void aCommandOfThePresidentIsGivenUpWhenNoneWasProposedForItsWholeTime() {
+        submitOwnAndProposeOne(2);
+
+        timeouts.runDue(2 * LIMIT_OF_OWN);
+
+        assertThat(answers.get(1)).isCompletedWithValueMatching(answer -> answer instanceof Answer.NoQuorum);
+        assertThat(pendingCommands.size()).isZero();
+    }
+
+    private void submitOwnAndProposeOne(int count) {
+        pendingCommands.presidencyOpened(FIRST);
+        for (int number = 0; number < count; number++) {
+            answers.add(new CompletableFuture<>());
+            pendingCommands.submitOwn(new Command.SetMemoryLimit(1L << 30), Instant.EPOCH, 0, answers.getLast());
+        }
+        assertThat(pendingCommands.takeUnsent(1, Admitted.ALL, 0)).hasSize(1);
     }
 
     /** A refusal does not name its ballot. It may be from the former president, while the new one proposes. */
