@@ -355,13 +355,13 @@ final class ClusterMaintenance {
         if (consensus.configuration().isMember(from)) {
             reports.onReport(from, report, now);
             consensus.patience().otherSyncsTake(report.syncNanos(), now);
+            report.difference().ifPresent(digests::settle);
         } else if (!consensus.isPresiding()) {
             return;
         }
         if (report.difference().isPresent() && digests.difference().isEmpty()) {
             snapshots.repair(from, now); // it has started again, and nobody has compared digests since
         }
-        report.difference().ifPresent(digests::settle);
         report.state()
                 .flatMap(state -> digests.onReport(from, state, consensus.configuration().voters()))
                 .ifPresent(majority -> {

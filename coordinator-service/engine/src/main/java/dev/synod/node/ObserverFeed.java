@@ -154,7 +154,7 @@ final class ObserverFeed {
      */
     void onFollow(NodeId from, Follow follow, long now, Predicate<NodeId> inTouch) {
         if (!readers.containsKey(from)) {
-            var elsewhere = elsewhere(from, inTouch);
+            var elsewhere = elsewhere(from, follow, inTouch);
             if (!elsewhere.isEmpty()) {
                 int returns = consensus.isPresiding() ? countReturns(from, now) : 0;
                 if (returns < RETURNS) {
@@ -202,7 +202,7 @@ final class ObserverFeed {
     }
 
     /** Returns the nodes to redirect to; empty if the sender may learn here. */
-    private Map<NodeId, String> elsewhere(NodeId from, Predicate<NodeId> inTouch) {
+    private Map<NodeId, String> elsewhere(NodeId from, Follow follow, Predicate<NodeId> inTouch) {
         var others = new TreeMap<NodeId, String>();
         if (consensus.configuration().isMember(from)) {
             return others; // a joining member learns from the president, which lets it vote
@@ -213,7 +213,8 @@ final class ObserverFeed {
                     others.put(node, member.address());
                 }
             });
-        } else if (readers.size() >= settings.limits().observers()) {
+        } else if (readers.size() >= settings.limits().observers() && follow.disk().isEmpty()) {
+            // A node with a disk may become a voter, so its ledger must not come from an observer.
             readers.forEach((node, reader) -> {
                 // A member learns here only while it does not hear the president.
                 if (!node.equals(from) && !consensus.configuration().isMember(node)) {

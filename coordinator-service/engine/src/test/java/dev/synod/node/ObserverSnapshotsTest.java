@@ -6,8 +6,10 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
 import dev.synod.node.NodeSettings.Ledger;
 import dev.synod.node.NodeSettings.Limits;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -57,6 +59,30 @@ class ObserverSnapshotsTest {
         table.advance(Duration.ofSeconds(1));
 
         assertThat(parts.getFirst().bytes()).isEqualTo(table.wait(table.president().snapshot()).bytes());
+    }
+
+    /** It believes its source, and keeps that ledger when it becomes a voter. */
+    @Test
+    void aNodeWithADiskIsNotSentToAnObserver() {
+        var voter = table.others(table.president()).getFirst();
+        table.kill(OBSERVER);
+        var redirects = new ArrayList<PeerMessage.Elsewhere>();
+        table.lose(message -> message instanceof PeerMessage.Elsewhere redirect && redirects.add(redirect));
+        follow(voter, 8, Optional.empty());
+
+        follow(voter, 9, Optional.empty());
+        assertThat(redirects).as("for another observer").hasSize(1);
+
+        follow(voter, 10, Optional.of(new DiskId(10)));
+        assertThat(redirects).hasSize(1);
+        assertThat(voter.status().readers()).isEqualTo(2);
+    }
+
+    private void follow(Node source, int reader, Optional<DiskId> disk) {
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+        var address = Optional.of("node-" + reader + ":7172");
+        source.received(new NodeId(reader), new PeerMessage.Follow(Slot.ZERO, address, disk, levels, SMALL.capacity()));
+        table.advance(Duration.ofMillis(10));
     }
 
     /** The snapshot may hide the decree of a new president, who knows nothing of the read. */

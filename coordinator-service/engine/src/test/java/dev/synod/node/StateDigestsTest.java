@@ -411,6 +411,22 @@ class StateDigestsTest {
     }
 
     @Test
+    void anObserverCannotSilenceTheAlarmThatNoMajorityAgrees() {
+        var president = table.president();
+        var others = table.others(president).stream().map(node -> node.status().self()).toList();
+        loseState(others.getFirst().number());
+        table.kill(others.getLast());
+        work(president.status().self().number());
+        var invented = Optional.of(new StateDigest(new Slot(1L << 62), 1));
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+
+        president.received(new NodeId(7), new PeerMessage.Report(0, levels, invented, invented, SMALL.capacity()));
+        table.advance(Duration.ofSeconds(1));
+
+        assertThat(president.status().storage().stateDiffers()).isTrue();
+    }
+
+    @Test
     void aRepairByTheNextPresidentLeavesNoAlarm() {
         var first = table.president().status().self();
         loseState(table.others(table.president()).getFirst().status().self().number());

@@ -54,7 +54,7 @@ final class IncomingStream extends FrameStream {
         } else if (isMember()) {
             transport.intake().take(from.get(), parcel.map(Wire.Parcel::getMessagesList));
         } else {
-            transport.intake().takeQuestions(from.get(), parcel.map(Wire.Parcel::getMessagesList));
+            transport.intake().takeQuestions(from.get(), parcel.map(Wire.Parcel::getMessagesList), this);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.synod.server.transport;
 
+import dev.synod.node.AdminDecision;
+import dev.synod.node.AdminRequest;
 import dev.synod.node.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
@@ -27,14 +29,38 @@ final class MessageReceiver {
     }
 
     /** As {@link #take}, for a node that is not a member: drops everything but questions and its report. */
-    void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages) {
-        take(from, messages, message -> isQuestion(from, message));
+    void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages, IncomingStream stream) {
+        take(from, messages, message -> !hasTakenId(from)
+                && isQuestion(from, message)
+                && !declinesAddition(from, message, stream));
+    }
+
+    /** Whether a member has got the id since the greeting. The sender must not speak for that member. */
+    private boolean hasTakenId(NodeId from) {
+        boolean isTaken = transport.handshake().isMember(from);
+        if (isTaken && transport.once().first(from, "taken")) {
+            LOG.warn("node={} peer={} has the id of a member, but is an observer or lacks that member's certificate;"
+                    + " its messages are dropped", transport.settings().self(), from);
+        }
+        return isTaken;
+    }
+
+    /** Only a member's certificate may add members: the sender could add its own host, and then have one. */
+    private static boolean declinesAddition(NodeId from, PeerMessage message, IncomingStream stream) {
+        var request = message instanceof PeerMessage.Relayed relayed ? relayed.message() : message;
+        if (request instanceof PeerMessage.AskAdmin(long life, long number, var wanted)
+                && (wanted instanceof AdminRequest.Add || wanted instanceof AdminRequest.Replace)
+                && !stream.mayBeMember()) {
+            var _ = stream.send(new PeerMessage.AdminAnswer(life, number, new AdminDecision.Declined("node " + from
+                    + " has no certificate of a member, so it may not add one. Send this request to a voter")));
+            return true;
+        }
+        return false;
     }
 
     private boolean isQuestion(NodeId from, PeerMessage message) {
         // Under another id than a member's, a report only asks whether the sender's state is right.
-        boolean accepted = PeerMessages.isQuestion(message)
-                || (message instanceof PeerMessage.Report && !transport.handshake().isMember(from));
+        boolean accepted = PeerMessages.isQuestion(message) || message instanceof PeerMessage.Report;
         if (!accepted && transport.once().first(from, "claimed")) {
             LOG.warn("node={} peer={} is an observer or no member, so it may only ask; other messages are dropped",
                     transport.settings().self(), from);

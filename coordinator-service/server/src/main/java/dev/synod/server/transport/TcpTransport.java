@@ -204,10 +204,10 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     @Override
     public void setMembers(SortedMap<NodeId, String> members) {
-        transport.handshake().setMembers(members.keySet());
         Map<NodeId, String> hosts = new TreeMap<>();
         members.forEach((node, text) -> address(node, text).ifPresent(address -> hosts.put(node, address.host())));
         transport.guard().ifPresent(guard -> guard.admit(hosts));
+        transport.handshake().setMembers(members.keySet()); // second, or a new member would seem to have taken an id
         memberHosts = List.copyOf(hosts.values());
         memberHosts.forEach(HostAddresses.OF_THIS_PROCESS::refresh);
     }

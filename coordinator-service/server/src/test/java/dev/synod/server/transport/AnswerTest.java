@@ -98,11 +98,9 @@ final class AnswerTest {
 
             one.setMembers(new TreeMap<>(Map.of(OBSERVER, "127.0.0.1:1")));
             observer.send(parcel(report));
-            observer.send(parcel(number(1)));
-            network.await("the question", () -> heard.has(number(1)));
+            network.await("the warning", () -> !log.lines(Level.WARN, "peer=77 has the id of a member").isEmpty());
 
-            assertThat(heard.letters())
-                    .containsExactly(new Heard.Letter(OBSERVER, report), new Heard.Letter(OBSERVER, number(1)));
+            assertThat(heard.letters()).containsExactly(new Heard.Letter(OBSERVER, report));
         }
     }
 

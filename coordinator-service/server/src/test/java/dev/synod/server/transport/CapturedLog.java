@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.LoggerFactory;
 
 /** What this package logs while it is open, down to debug; nothing of it reaches the console. */
-final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    /** Tests that read this log run one after another. */
-    static final String OF_TRANSPORT = "dev.synod.server.transport";
+    /** Tests that read or write this log run one after another. */
+    public static final String OF_TRANSPORT = "dev.synod.server.transport";
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(OF_TRANSPORT);
     private final Queue<ILoggingEvent> events = new ConcurrentLinkedQueue<>();

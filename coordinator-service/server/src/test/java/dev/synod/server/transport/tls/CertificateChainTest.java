@@ -2,12 +2,15 @@ package dev.synod.server.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.transport.CapturedLog;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The check of open connections, for a certificate from an intermediate authority. */
+@ResourceLock(CapturedLog.OF_TRANSPORT)
 class CertificateChainTest {
 
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -2,11 +2,14 @@ package dev.synod.server.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.transport.CapturedLog;
 import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
+@ResourceLock(CapturedLog.OF_TRANSPORT)
 class CipherSuiteTest {
 
     private final Authority authority = new Authority("nodes");

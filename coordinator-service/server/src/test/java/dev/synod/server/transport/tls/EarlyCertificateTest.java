@@ -2,6 +2,7 @@ package dev.synod.server.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.transport.CapturedLog;
 import java.nio.ByteBuffer;
 import java.security.cert.Certificate;
 import java.time.Duration;
@@ -11,10 +12,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What does a node do with a new certificate that is not valid now? */
+@ResourceLock(CapturedLog.OF_TRANSPORT)
 class EarlyCertificateTest {
 
     /** In the past, since Java checks certificates by the real clock. */

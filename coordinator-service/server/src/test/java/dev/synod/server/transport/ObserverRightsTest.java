@@ -1,0 +1,115 @@
+package dev.synod.server.transport;
+
+import static dev.synod.server.transport.CertifiedNodes.OBSERVER;
+import static dev.synod.server.transport.CertifiedNodes.certified;
+import static dev.synod.server.transport.CertifiedNodes.host;
+import static dev.synod.server.transport.tls.Authority.credentials;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import dev.synod.node.AdminDecision;
+import dev.synod.node.AdminRequest;
+import dev.synod.node.PeerMessage;
+import dev.synod.node.PeerMessage.AdminAnswer;
+import dev.synod.node.PeerMessage.AskAdmin;
+import dev.synod.paxos.NodeId;
+import dev.synod.server.transport.TransportSettings.Role;
+import dev.synod.server.transport.TransportSettings.Security;
+import dev.synod.server.transport.tls.Authority;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An observer's certificate must not lead to a member's rights. */
+@ResourceLock(CapturedLog.OF_TRANSPORT)
+final class ObserverRightsTest {
+
+    private static final Duration WITHIN = Duration.ofSeconds(30);
+    private static final NodeId ONE = new NodeId(1);
+    private static final NodeId NINE = new NodeId(9);
+    private static final AskAdmin ADD = new AskAdmin(5, 6, new AdminRequest.Add(NINE, OBSERVER + ":1"));
+
+    private final Authority authority = new Authority("ours");
+    private final CapturedLog log = new CapturedLog();
+    private final CertifiedNodes nodes = new CertifiedNodes();
+    private final TcpTransport one = nodes.member(1, holder(host(1)));
+
+    @AfterEach
+    void tearDown() {
+        nodes.close();
+        log.close();
+    }
+
+    static Stream<PeerMessage> additions() {
+        return Stream.of(
+                ADD,
+                new AskAdmin(5, 6, new AdminRequest.Replace(NINE, OBSERVER + ":1", new NodeId(3))),
+                new PeerMessage.Relayed(NINE, new NodeId(2), ADD));
+    }
+
+    /** With its own host among the members, its certificate would be a member's. */
+    @ParameterizedTest
+    @MethodSource("additions")
+    void itCannotAddAMemberAndIsToldWhoCan(PeerMessage addition) {
+        var observer = nodes.caller(9, Role.OBSERVER, holder(OBSERVER));
+
+        assertThat(isHeard(observer, addition)).isFalse();
+
+        Loopback.await("the answer", WITHIN, () -> !nodes.heard(9).letters().isEmpty());
+        assertThat(nodes.heard(9).letters().getFirst().message()).isEqualTo(new AdminAnswer(
+                5, 6, new AdminDecision.Declined("node 9 has no certificate of a member, so it may not add one. Send"
+                        + " this request to a voter")));
+    }
+
+    @Test
+    void itCannotAddItselfAsAJoiningNodeEither() {
+        assertThat(isHeard(nodes.caller(9, Role.MEMBER, holder(OBSERVER, host(9))), ADD)).isFalse();
+    }
+
+    @Test
+    void itPassesOnOtherAdminRequests() {
+        var transfer = new AskAdmin(5, 6, new AdminRequest.Transfer(Optional.empty()));
+
+        assertThat(isHeard(nodes.caller(9, Role.OBSERVER, holder(OBSERVER)), transfer)).isTrue();
+    }
+
+    @Test
+    void anObserverWithAMembersCertificateMayAdd() {
+        assertThat(isHeard(nodes.caller(9, Role.OBSERVER, holder(host(2))), ADD)).isTrue();
+    }
+
+    /** Its stream stays open for some seconds. It could name the new member's disk, or confirm a ballot for it. */
+    @Test
+    void itIsNotHeardOnceItsIdIsAMembers() {
+        var observer = nodes.caller(9, Role.OBSERVER, holder(OBSERVER));
+        nodes.awaitReached(observer, 1);
+        var members = nodes.members();
+        members.put(NINE, "127.0.0.9:7172");
+        one.setMembers(members);
+
+        var question = CertifiedNodes.number(77);
+        observer.send(ONE, question);
+
+        Loopback.await("the question", WITHIN, () -> nodes.heard(1).has(question)
+                || !log.lines(Level.WARN, "peer=9 has the id of a member").isEmpty());
+        assertThat(nodes.heard(1).has(question)).isFalse();
+    }
+
+    private boolean isHeard(TcpTransport sender, PeerMessage message) {
+        nodes.awaitReached(sender, 1);
+        var after = CertifiedNodes.number(1_000_000);
+        sender.send(ONE, message);
+        sender.send(ONE, after);
+        Loopback.await("the question after it", WITHIN, () -> nodes.heard(1).has(after));
+        return nodes.heard(1).has(message);
+    }
+
+    private Security holder(String... hosts) {
+        return certified(credentials(authority.certificate(hosts), authority));
+    }
+}
