@@ -355,7 +355,7 @@ final class ClusterMaintenance {
         if (consensus.configuration().isMember(from)) {
             reports.onReport(from, report, now);
             consensus.patience().otherSyncsTake(report.syncNanos(), now);
-            report.difference().ifPresent(digests::settle);
+            report.difference().filter(any -> consensus.configuration().isVoter(from)).ifPresent(digests::settle);
         } else if (!consensus.isPresiding()) {
             return;
         }

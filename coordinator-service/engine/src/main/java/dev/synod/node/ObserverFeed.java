@@ -58,6 +58,7 @@ final class ObserverFeed {
         private boolean isInDoubt;
 
         private Optional<DiskId> disk = Optional.empty();
+        private boolean isUnverified;
         private long capacity;
         private long heardAt;
         private Optional<String> address = Optional.empty();
@@ -121,11 +122,11 @@ final class ObserverFeed {
 
     /**
      * Returns the last slot that a reader has learned; {@link Slot#ZERO} if it was silent for long, or can never vote,
-     * or lacks the cluster's feature level.
+     * or lacks the cluster's feature level, or has not yet asked with the rights of a member.
      */
     Slot progress(NodeId node, long now) {
         return Optional.ofNullable(readers.get(node))
-                .filter(reader -> reader.disk.isPresent())
+                .filter(reader -> reader.disk.isPresent() && !reader.isUnverified)
                 .filter(reader -> reader.levels.own() >= consensus.configuration().level())
                 .filter(reader -> isAlive(reader, now))
                 .map(reader -> reader.learned)
@@ -171,6 +172,7 @@ final class ObserverFeed {
         reader.heardAt = now;
         reader.address = follow.address();
         reader.disk = follow.disk();
+        reader.isUnverified = follow.isUnverified();
         reader.capacity = follow.capacity();
         reader.levels = follow.levels();
         reader.learned = new Slot(Math.max(0, follow.from().number() - 1));

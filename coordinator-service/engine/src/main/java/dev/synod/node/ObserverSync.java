@@ -201,7 +201,8 @@ final class ObserverSync {
             connect();
             var disk = Optional.of(ports.journal().disk()).filter(mine -> ports.journal().isPersistent());
             long capacity = settings.limits().capacity();
-            ports.transport().send(node, new Follow(wanted(), settings.address(), disk, readers.levels(), capacity));
+            var follow = new Follow(wanted(), settings.address(), disk, readers.levels(), capacity, false);
+            ports.transport().send(node, follow);
         });
     }
 

@@ -65,10 +65,22 @@ public sealed interface PeerMessage {
      * @param address the address at which other nodes can learn from the sender; empty if it does not listen
      * @param disk the disk with which the sender would vote; empty if its journal does not survive a restart
      * @param capacity how large a replicated state the sender can hold, in bytes
+     * @param isUnverified whether it came without the rights of a member, so that anybody may have sent it. This is
+     *     not sent: the receiver's transport sets it
      */
     record Follow(
-            Slot from, Optional<String> address, Optional<DiskId> disk, SupportedLevels levels, long capacity)
-            implements PeerMessage {}
+            Slot from,
+            Optional<String> address,
+            Optional<DiskId> disk,
+            SupportedLevels levels,
+            long capacity,
+            boolean isUnverified)
+            implements PeerMessage {
+
+        public Follow unverified() {
+            return new Follow(from, address, disk, levels, capacity, true);
+        }
+    }
 
     /** Answers {@link Follow}: learn from one of these nodes instead. Never empty. */
     record Elsewhere(SortedMap<NodeId, String> sources) implements PeerMessage {}

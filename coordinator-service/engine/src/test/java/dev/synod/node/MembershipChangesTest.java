@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
+import dev.synod.paxos.DiskId;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
 import dev.synod.paxos.VoterSet;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MembershipChangesTest {
@@ -79,6 +84,28 @@ class MembershipChangesTest {
         table.wait(president.administer(atStopped, WITHIN));
         table.advance(Duration.ofSeconds(1));
         assertThat(president.status().membership().configuration().joining()).contains(new NodeId(4));
+    }
+
+    /** An observer could ask under the id of the next member, with an invented disk that then had the vote. */
+    @Test
+    void onlyAVerifiedRequestGivesANewMemberItsVote() {
+        var table = new Table(3);
+        table.advance(Duration.ofSeconds(2));
+        var president = table.president();
+        var added = new NodeId(4);
+        table.wait(president.administer(new AdminRequest.Add(added, "node-4:7172"), WITHIN));
+        table.advance(Duration.ofSeconds(1));
+        var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
+        var follow = new PeerMessage.Follow(
+                new Slot(1L << 62), Optional.empty(), Optional.of(new DiskId(4)), levels, Long.MAX_VALUE, false);
+
+        president.received(added, follow.unverified());
+        table.advance(Duration.ofSeconds(1));
+        assertThat(president.status().membership().configuration().isVoter(added)).isFalse();
+
+        president.received(added, follow);
+        table.advance(Duration.ofSeconds(1));
+        assertThat(president.status().membership().configuration().isVoter(added)).isTrue();
     }
 
     /** The answer once was to remove it. */

@@ -53,9 +53,8 @@ class ObserverSnapshotsTest {
         var parts = new ArrayList<PeerMessage.Part>();
         table.lose(message -> message instanceof PeerMessage.Part part && parts.add(part));
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
-        observer.received(
-                new NodeId(8),
-                new PeerMessage.Follow(first.through(), Optional.empty(), Optional.empty(), levels, SMALL.capacity()));
+        observer.received(new NodeId(8), new PeerMessage.Follow(
+                first.through(), Optional.empty(), Optional.empty(), levels, SMALL.capacity(), true));
         table.advance(Duration.ofSeconds(1));
 
         assertThat(parts.getFirst().bytes()).isEqualTo(table.wait(table.president().snapshot()).bytes());
@@ -81,7 +80,8 @@ class ObserverSnapshotsTest {
     private void follow(Node source, int reader, Optional<DiskId> disk) {
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
         var address = Optional.of("node-" + reader + ":7172");
-        source.received(new NodeId(reader), new PeerMessage.Follow(Slot.ZERO, address, disk, levels, SMALL.capacity()));
+        var follow = new PeerMessage.Follow(Slot.ZERO, address, disk, levels, SMALL.capacity(), true);
+        source.received(new NodeId(reader), follow);
         table.advance(Duration.ofMillis(10));
     }
 

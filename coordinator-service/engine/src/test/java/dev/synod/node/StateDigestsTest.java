@@ -199,7 +199,8 @@ class StateDigestsTest {
         table.lose(message -> message instanceof PeerMessage.PresidentNews && news.add(message));
 
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
-        var follow = new PeerMessage.Follow(Slot.ZERO, Optional.empty(), Optional.empty(), levels, SMALL.capacity());
+        var follow = new PeerMessage.Follow(
+                Slot.ZERO, Optional.empty(), Optional.empty(), levels, SMALL.capacity(), true);
         table.node(different.number()).received(new NodeId(8), follow);
         table.advance(Duration.ofMillis(100));
 

@@ -8,7 +8,7 @@ import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,14 +25,17 @@ final class MessageReceiver {
 
     /** @param messages empty if the bytes were not valid */
     void take(NodeId from, Optional<List<Wire.PeerMessage>> messages) {
-        take(from, messages, message -> true);
+        read(from, messages, message -> transport.inbox().received(from, message));
     }
 
     /** As {@link #take}, for a node that is not a member: drops everything but questions and its report. */
     void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages, IncomingStream stream) {
-        take(from, messages, message -> !hasTakenId(from)
-                && isQuestion(from, message)
-                && !declinesAddition(from, message, stream));
+        read(from, messages, message -> {
+            if (!hasTakenId(from) && isQuestion(from, message) && !declinesAddition(from, message, stream)) {
+                var marked = message instanceof PeerMessage.Follow follow ? follow.unverified() : message;
+                transport.inbox().received(from, marked);
+            }
+        });
     }
 
     /** Whether a member has got the id since the greeting. The sender must not speak for that member. */
@@ -68,14 +71,13 @@ final class MessageReceiver {
         return accepted;
     }
 
-    private void take(
-            NodeId from, Optional<List<Wire.PeerMessage>> messages, Predicate<PeerMessage> isAccepted) {
+    private void read(NodeId from, Optional<List<Wire.PeerMessage>> messages, Consumer<PeerMessage> each) {
         if (messages.isEmpty() || messages.get().size() > MessageSender.PARCEL.messages()) {
             dropped(from, "bytes that are not valid messages");
             return;
         }
         for (Wire.PeerMessage message : messages.get()) {
-            read(from, message).filter(isAccepted).ifPresent(read -> transport.inbox().received(from, read));
+            read(from, message).ifPresent(each);
         }
     }
 

@@ -12,12 +12,16 @@ import dev.synod.node.AdminRequest;
 import dev.synod.node.PeerMessage;
 import dev.synod.node.PeerMessage.AdminAnswer;
 import dev.synod.node.PeerMessage.AskAdmin;
+import dev.synod.node.SupportedLevels;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.tls.Authority;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -100,9 +104,20 @@ final class ObserverRightsTest {
         assertThat(nodes.heard(1).has(question)).isFalse();
     }
 
+    @Test
+    void onlyAMembersRequestToLearnIsVerified() {
+        var levels = new SupportedLevels(1, new TreeMap<>());
+        var follow = new PeerMessage.Follow(Slot.ZERO, Optional.empty(), Optional.of(new DiskId(9)), levels, 0, false);
+
+        assertThat(isHeard(nodes.caller(9, Role.MEMBER, holder(OBSERVER, host(9))), follow)).isFalse();
+        assertThat(nodes.heard(1).has(follow.unverified())).isTrue();
+
+        assertThat(isHeard(nodes.caller(2, Role.MEMBER, holder(host(2))), follow)).isTrue();
+    }
+
     private boolean isHeard(TcpTransport sender, PeerMessage message) {
         nodes.awaitReached(sender, 1);
-        var after = CertifiedNodes.number(1_000_000);
+        var after = CertifiedNodes.number(1_000_000 + nodes.heard(1).letters().size());
         sender.send(ONE, message);
         sender.send(ONE, after);
         Loopback.await("the question after it", WITHIN, () -> nodes.heard(1).has(after));

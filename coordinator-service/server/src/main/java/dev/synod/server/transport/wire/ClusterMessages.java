@@ -39,7 +39,8 @@ final class ClusterMessages {
                 wire.hasAddress() ? Optional.of(address(wire.getAddress())) : Optional.empty(),
                 wire.hasDisk() ? Optional.of(new DiskId(wire.getDisk())) : Optional.empty(),
                 levels(wire.getLevels()),
-                natural(wire.getCapacity()));
+                natural(wire.getCapacity()),
+                false);
     }
 
     static Wire.Levels.Builder toWire(SupportedLevels levels) {

@@ -96,7 +96,7 @@ final class RandomMessages {
 
     private List<PeerMessage> cluster() {
         return List.of(
-                new PeerMessage.Follow(slot(), maybe(this::address), maybe(this::disk), levels(), number()),
+                new PeerMessage.Follow(slot(), maybe(this::address), maybe(this::disk), levels(), number(), false),
                 new PeerMessage.Report(
                         number(),
                         levels(),
