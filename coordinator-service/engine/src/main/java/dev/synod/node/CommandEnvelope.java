@@ -122,6 +122,11 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
         }
     }
 
+    /** Whether the payload's request id names this node, which takes the outcome for that of its own request. */
+    static boolean isFrom(NodeId node, Decree.Payload payload) {
+        return payload.size() >= HEAD && ByteBuffer.wrap(payload.bytes()).getInt(1) == node.number();
+    }
+
     private static RequestId id(ByteBuffer buffer) {
         return new RequestId(new NodeId(buffer.getInt()), buffer.getLong(), buffer.getLong());
     }

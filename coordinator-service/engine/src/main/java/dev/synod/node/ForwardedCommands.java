@@ -5,6 +5,7 @@ import dev.synod.node.CommandQueue.Admitted;
 import dev.synod.node.PeerMessage.Forward;
 import dev.synod.node.PeerMessage.Forwarded;
 import dev.synod.paxos.Ballot;
+import dev.synod.paxos.Decree;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The commands that peers forwarded to this president in one ballot. A command that arrives twice is proposed once. A
@@ -99,7 +101,7 @@ final class ForwardedCommands {
         sender.forgetBelow(forward.settledBelow());
         var refused = new ArrayList<Long>();
         for (var command : forward.commands()) {
-            if (command.number() >= sender.settledBelow && !admit(sender, command)) {
+            if (command.number() >= sender.settledBelow && !admit(sender, command, sent -> read(from, sent))) {
                 refused.add(command.number());
             }
         }
@@ -112,7 +114,12 @@ final class ForwardedCommands {
         return sender;
     }
 
-    private boolean admit(Sender sender, Forwarded command) {
+    /** Returns the command to propose; empty if the payload is none that this node may forward. */
+    private static Optional<EncodedCommand> read(NodeId from, Decree.Payload payload) {
+        return CommandEnvelope.isFrom(from, payload) ? EncodedCommand.read(payload) : Optional.empty();
+    }
+
+    private boolean admit(Sender sender, Forwarded command, Function<Decree.Payload, Optional<EncodedCommand>> reader) {
         if (sender.taken.contains(command.number())) {
             return true;
         }
@@ -120,7 +127,7 @@ final class ForwardedCommands {
             return false;
         }
         boolean hasRoom = waiting.size() < bound && messages.hasRoom(waitingBytes, command.payload().size());
-        var readable = hasRoom ? EncodedCommand.read(command.payload()) : Optional.<EncodedCommand>empty();
+        var readable = hasRoom ? reader.apply(command.payload()) : Optional.<EncodedCommand>empty();
         readable.ifPresent(read -> waiting.add(read, read.size()));
         waitingBytes += readable.map(EncodedCommand::size).orElse(0);
         (readable.isPresent() ? sender.taken : sender.refused).add(command.number());
