@@ -147,8 +147,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
      *
      * @param told the highest Lamport time in the caller's causal context; 0 if there is none
      * @param acquire the command, if it asks for one lock
+     * @param isOfPresident whether only a president submits such a command, and no client
      */
-    record EncodedCommand(Decree.Payload payload, long told, Optional<Command.Acquire> acquire) {
+    record EncodedCommand(Decree.Payload payload, long told, Optional<Command.Acquire> acquire, boolean isOfPresident) {
 
         /**
          * The largest command in bytes. Even with a full window before it, a Promise then fits into the 16 MiB that the
@@ -164,7 +165,16 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
         }
 
         private static EncodedCommand of(Decree.Payload payload, Command command) {
-            return new EncodedCommand(payload, told(command), acquire(command));
+            return new EncodedCommand(payload, told(command), acquire(command), isOfPresident(command));
+        }
+
+        /** No other command can wrap one of these. */
+        private static boolean isOfPresident(Command command) {
+            return command instanceof Command.ExpireSession
+                    || command instanceof Command.LiftDelay
+                    || command instanceof Command.SetMemoryLimit
+                    || command instanceof Command.KeepEvents
+                    || command instanceof Command.ArchiveReached;
         }
 
         private static Optional<Command.Acquire> acquire(Command command) {
@@ -185,7 +195,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
                 return Optional.empty();
             }
             return tooNew(payload, FeatureLevel.NEWEST).isPresent() && decoded(payload).isEmpty()
-                    ? Optional.of(new EncodedCommand(payload, 0, Optional.empty()))
+                    ? Optional.of(new EncodedCommand(payload, 0, Optional.empty(), false))
                     : decoded(payload)
                             .filter(envelope -> isPlausible(envelope.at()) && SessionMetadata.fits(envelope.command()))
                             .map(envelope -> of(payload, envelope.command()));

@@ -5,6 +5,7 @@ import dev.synod.node.CommandQueue.Admitted;
 import dev.synod.node.PeerMessage.Forward;
 import dev.synod.node.PeerMessage.Forwarded;
 import dev.synod.paxos.Ballot;
+import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.paxos.NodeId;
@@ -91,8 +92,12 @@ final class ForwardedCommands {
         return senders.size() >= MOST_LIVES || refusesNewCommands;
     }
 
-    /** Adds new commands. Returns the numbers of those that it refuses. */
-    List<Long> take(NodeId from, Forward forward) {
+    /**
+     * Adds new commands. Returns the numbers of those that it refuses.
+     *
+     * @param inForce the configuration that governs the next slot
+     */
+    List<Long> take(NodeId from, Forward forward, Configuration inForce) {
         var life = new Life(from, forward.life());
         if (isFull() && !senders.containsKey(life)) {
             return forward.commands().stream().map(Forwarded::number).toList();
@@ -101,7 +106,7 @@ final class ForwardedCommands {
         sender.forgetBelow(forward.settledBelow());
         var refused = new ArrayList<Long>();
         for (var command : forward.commands()) {
-            if (command.number() >= sender.settledBelow && !admit(sender, command, sent -> read(from, sent))) {
+            if (command.number() >= sender.settledBelow && !admit(sender, command, sent -> read(from, sent, inForce))) {
                 refused.add(command.number());
             }
         }
@@ -115,8 +120,13 @@ final class ForwardedCommands {
     }
 
     /** Returns the command to propose; empty if the payload is none that this node may forward. */
-    private static Optional<EncodedCommand> read(NodeId from, Decree.Payload payload) {
-        return CommandEnvelope.isFrom(from, payload) ? EncodedCommand.read(payload) : Optional.empty();
+    private static Optional<EncodedCommand> read(NodeId from, Decree.Payload payload, Configuration inForce) {
+        if (!CommandEnvelope.isFrom(from, payload)) {
+            return Optional.empty();
+        }
+        var command = EncodedCommand.read(payload);
+        // A voter may have presided when it submitted the command.
+        return inForce.isVoter(from) ? command : command.filter(read -> !read.isOfPresident());
     }
 
     private boolean admit(Sender sender, Forwarded command, Function<Decree.Payload, Optional<EncodedCommand>> reader) {

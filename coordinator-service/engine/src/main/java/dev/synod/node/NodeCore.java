@@ -278,7 +278,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     private void onForward(NodeId from, Forward forward) {
         var forwarded = proposals.map(CommandBatches::forwarded).filter(it -> it.ballot().equals(forward.ballot()));
         if (consensus.isPresiding() && forwarded.isPresent()) {
-            var refused = forwarded.get().take(from, forward);
+            var refused = forwarded.get().take(from, forward, consensus.governing());
             if (!refused.isEmpty()) {
                 ports.transport().send(from, new Overloaded(forward.life(), refused));
             }

@@ -6,7 +6,9 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
+import dev.synod.coordination.name.SessionId;
 import dev.synod.node.NodeSettings.Limits;
 import dev.synod.node.PeerMessage.Forward;
 import dev.synod.node.PeerMessage.Forwarded;
@@ -15,10 +17,14 @@ import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** An observer writes the commands that it forwards. That must not give it more than the API gives. */
 class ForgedCommandsTest {
@@ -43,6 +49,33 @@ class ForgedCommandsTest {
         var open = new Command.OpenSession(new ProcessName("honest"), WITHIN, Map.of(), Optional.empty());
 
         assertThat(valueOf(table.wait(voter.submit(open, WITHIN)))).isInstanceOf(Outcome.SessionOpened.class);
+    }
+
+    static Stream<Command> commandsOfThePresident() {
+        return Stream.of(
+                new Command.SetMemoryLimit(StateMeter.MOST),
+                new Command.ExpireSession(new SessionId(new ProcessName("a"), new Position(1))),
+                new Command.LiftDelay(new LockName("a"), new Position(1)),
+                new Command.KeepEvents(1, 1),
+                new Command.ArchiveReached(Optional.of(new Position(1_000))));
+    }
+
+    /** It could let the state outgrow the voters' heap, or delete the cluster's own events. */
+    @ParameterizedTest
+    @MethodSource("commandsOfThePresident")
+    void itCannotForwardWhatOnlyAPresidentDecides(Command command) {
+        var refusals = new ArrayList<PeerMessage>();
+        table.lose(message -> message instanceof PeerMessage.Overloaded && refusals.add(message));
+
+        forward(FeatureLevel.NEWEST, HARMLESS);
+        forward(FeatureLevel.NEWEST, command);
+        table.advance(Duration.ofMillis(10));
+
+        assertThat(refusals).containsExactly(new PeerMessage.Overloaded(7, List.of(number)));
+    }
+
+    private void forward(int level, Command command) {
+        forward(new CommandEnvelope(level, new RequestId(OBSERVER, 7, number + 1), Instant.EPOCH, command));
     }
 
     private void forward(CommandEnvelope envelope) {

@@ -10,6 +10,7 @@ import dev.synod.node.PeerMessage.Forward;
 import dev.synod.node.PeerMessage.Forwarded;
 import dev.synod.node.PeerMessage.RequestId;
 import dev.synod.paxos.Ballot;
+import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.MessageLimits;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What a president takes from its peers, and what it tells them that it has refused. */
@@ -25,6 +28,8 @@ class ForwardedCommandsTest {
 
     private static final NodeId PEER = new NodeId(2);
     private static final Ballot BALLOT = new Ballot(1, new NodeId(1));
+    private static final Configuration MEMBERS =
+            Configuration.founding(new TreeMap<>(Map.of(BALLOT.node(), "node-1:7172", PEER, "node-2:7172")));
 
     private final ForwardedCommands proposals = new ForwardedCommands(
             BALLOT, new NodeSettings.Limits(3, 1, 1, 1, NodeSettings.Ledger.STANDARD, 1, MessageLimits.STANDARD));
@@ -112,7 +117,7 @@ class ForwardedCommandsTest {
         assertThat(take(0, payload(0))).as("it was taken").isEmpty();
         assertThat(take(++number, payload)).containsExactly(number);
         var late = new Forward(BALLOT, 7, number, List.of(new Forwarded(number, payload)));
-        assertThat(proposals.take(PEER, late)).as("also if there is room again").containsExactly(number);
+        assertThat(take(late)).as("also if there is room again").containsExactly(number);
         assertThat(proposals.has(Admitted.ALL)).isFalse();
     }
 
@@ -120,7 +125,7 @@ class ForwardedCommandsTest {
     void settledCommandsTakeNoRoom() {
         var payload = payload(1);
         for (long number = 0; number < 300_000; number++) {
-            proposals.take(PEER, new Forward(BALLOT, 7, number, List.of(new Forwarded(number, payload))));
+            take(new Forward(BALLOT, 7, number, List.of(new Forwarded(number, payload))));
         }
 
         assertThat(proposals.isFull()).isFalse();
@@ -148,12 +153,16 @@ class ForwardedCommandsTest {
         assertThat(table.wait(peer.submit(command, Duration.ofSeconds(1)))).isInstanceOf(Answer.Done.class);
     }
 
+    private List<Long> take(Forward forward) {
+        return proposals.take(PEER, forward, MEMBERS);
+    }
+
     private List<Long> take(long number, Decree.Payload payload) {
-        return proposals.take(PEER, new Forward(BALLOT, 7, 0, List.of(new Forwarded(number, payload))));
+        return take(new Forward(BALLOT, 7, 0, List.of(new Forwarded(number, payload))));
     }
 
     private List<Long> takeInLife(long life, long number) {
-        return proposals.take(PEER, new Forward(BALLOT, life, 0, List.of(new Forwarded(number, payload(number)))));
+        return take(new Forward(BALLOT, life, 0, List.of(new Forwarded(number, payload(number)))));
     }
 
     private static Decree.Payload payload(long number) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.StateMeter;
+import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
@@ -110,7 +111,7 @@ class MemoryLimitTest {
                 .contains("may grow to 64 MB")
                 .contains("Start node 4 with 192 MB more heap");
         assertThat(limits()).containsExactly(StateMeter.STANDARD);
-        var command = new Command.KeepEvents(10, 1 << 20);
+        var command = new Command.BreakLock(new LockName("a"));
         assertThat(table.wait(table.node(4).submit(command, WITHIN))).isInstanceOf(Answer.Done.class);
 
         restart(4, StateMeter.STANDARD);

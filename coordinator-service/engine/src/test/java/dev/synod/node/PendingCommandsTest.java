@@ -89,7 +89,7 @@ class PendingCommandsTest {
 
     private void begin(long number, Validity sense) {
         answers.add(new CompletableFuture<>());
-        var command = new EncodedCommand(new Decree.Payload(new byte[] {(byte) number}), 0, Optional.empty());
+        var command = new EncodedCommand(new Decree.Payload(new byte[] {(byte) number}), 0, Optional.empty(), false);
         pendingCommands.add(new PendingCommands.Pending(number, command, answers.getLast(), sense, 0));
     }
 
