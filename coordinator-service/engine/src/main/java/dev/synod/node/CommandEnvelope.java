@@ -212,6 +212,16 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
                     : 0;
         }
 
+        /** Returns it at this feature level or above. The rules of earlier levels let the state outgrow its limit. */
+        EncodedCommand atLeast(int level) {
+            if (payload.bytes()[0] >= level) {
+                return this;
+            }
+            byte[] raised = payload.bytes().clone();
+            raised[0] = (byte) level;
+            return new EncodedCommand(new Decree.Payload(raised), told, acquire, isOfPresident);
+        }
+
         int size() {
             return payload.size();
         }

@@ -126,7 +126,9 @@ final class ForwardedCommands {
         }
         var command = EncodedCommand.read(payload);
         // A voter may have presided when it submitted the command.
-        return inForce.isVoter(from) ? command : command.filter(read -> !read.isOfPresident());
+        return inForce.isVoter(from)
+                ? command
+                : command.filter(read -> !read.isOfPresident()).map(read -> read.atLeast(inForce.level()));
     }
 
     private boolean admit(Sender sender, Forwarded command, Function<Decree.Payload, Optional<EncodedCommand>> reader) {

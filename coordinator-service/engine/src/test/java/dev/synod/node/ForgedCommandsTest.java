@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateMeter;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
@@ -72,6 +74,31 @@ class ForgedCommandsTest {
         table.advance(Duration.ofMillis(10));
 
         assertThat(refusals).containsExactly(new PeerMessage.Overloaded(7, List.of(number)));
+    }
+
+    /** By the first rules, a run keeps its detail even if the state is full. */
+    @Test
+    void itCannotChooseRulesThatLetTheStateOutgrowItsLimit() {
+        var runs = new ArrayList<RunView>();
+        for (int job = 0; job < 2; job++) {
+            var owner = table.openSession();
+            for (int second = 0; second < 900; second++) {
+                var claim = new Command.ClaimRun(new JobName("j" + job), Instant.ofEpochSecond(second), owner, "", 1);
+                runs.add(((Outcome.RunFound) valueOf(table.wait(president.submit(claim, WITHIN)))).run());
+            }
+        }
+        var detail = Optional.of(Character.toString(0x1F600).repeat(1_024));
+
+        runs.forEach(run -> forward(
+                FeatureLevel.FIRST,
+                new Command.FinishRun(run.job(), run.firing(), run.token(), RunView.Verdict.FAILED, detail)));
+        table.advance(Duration.ofSeconds(2));
+
+        var last = runs.getLast();
+        var stored = valueOf(table.wait(president.readLocally(state -> state.run(last.job(), last.firing()))));
+        assertThat(stored.orElseThrow().state()).isInstanceOf(RunView.State.Finished.class);
+        var memory = valueOf(table.wait(president.readLocally(state -> state.memory())));
+        assertThat(memory.used()).isLessThan(memory.limit() * 11 / 10);
     }
 
     private void forward(int level, Command command) {
