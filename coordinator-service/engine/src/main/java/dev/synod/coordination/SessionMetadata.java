@@ -3,8 +3,8 @@ package dev.synod.coordination;
 import java.util.Map;
 
 /**
- * The limits of a session's metadata. They are checked before a command is proposed, and not when it is decoded: what
- * is in a ledger already must keep its meaning.
+ * The limits of a session's metadata and idempotency key. They are checked before a command is proposed, and not when
+ * it is decoded: what is in a ledger already must keep its meaning.
  */
 public final class SessionMetadata {
 
@@ -15,10 +15,10 @@ public final class SessionMetadata {
 
     private SessionMetadata() {}
 
-    /** False if the command would open a session whose metadata is beyond the limits. */
+    /** False if the command would open a session whose metadata or idempotency key is beyond the limits. */
     public static boolean fits(Command command) {
         return switch (command) {
-            case Command.OpenSession open -> fits(open.metadata());
+            case Command.OpenSession open -> fits(open.metadata()) && fits(open.key().orElse(""));
             case Command.WithSession opening -> fits(opening.open());
             case Command.WithContext knowing -> fits(knowing.command());
             case Command.ByCaller asked -> fits(asked.command());

@@ -101,6 +101,18 @@ class ForgedCommandsTest {
         assertThat(memory.used()).isLessThan(memory.limit() * 11 / 10);
     }
 
+    /** The state keeps the keys of ended sessions, and no request frees that memory. */
+    @Test
+    void itCannotFillTheStateForGoodWithLongKeys() {
+        for (int length = 1 << 21; length > 300; length /= 2) {
+            var key = Optional.of("k".repeat(length));
+            forward(FeatureLevel.NEWEST, new Command.OpenSession(new ProcessName("a"), WITHIN, Map.of(), key));
+        }
+        table.advance(WITHIN.multipliedBy(2));
+
+        assertThat(valueOf(table.wait(president.readLocally(state -> state.memory()))).used()).isLessThan(100_000);
+    }
+
     private void forward(int level, Command command) {
         forward(new CommandEnvelope(level, new RequestId(OBSERVER, 7, number + 1), Instant.EPOCH, command));
     }
