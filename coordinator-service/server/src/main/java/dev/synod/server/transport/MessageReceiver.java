@@ -63,12 +63,18 @@ final class MessageReceiver {
 
     private boolean isQuestion(NodeId from, PeerMessage message) {
         // Under another id than a member's, a report only asks whether the sender's state is right.
-        boolean accepted = PeerMessages.isQuestion(message) || message instanceof PeerMessage.Report;
+        boolean accepted = (PeerMessages.isQuestion(message) || message instanceof PeerMessage.Report)
+                && !speaksForAnother(from, message);
         if (!accepted && transport.once().first(from, "claimed")) {
             LOG.warn("node={} peer={} is an observer or no member, so it may only ask; other messages are dropped",
                     transport.settings().self(), from);
         }
         return accepted;
+    }
+
+    /** The node checks this only by the sender's id, and may take that for a member's before the transport does. */
+    private static boolean speaksForAnother(NodeId from, PeerMessage message) {
+        return message instanceof PeerMessage.Relayed relayed && !relayed.from().equals(from);
     }
 
     private void read(NodeId from, Optional<List<Wire.PeerMessage>> messages, Consumer<PeerMessage> each) {

@@ -20,6 +20,7 @@ import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;
 import dev.synod.server.transport.tls.Authority;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -113,6 +114,16 @@ final class ObserverRightsTest {
         assertThat(nodes.heard(1).has(follow.unverified())).isTrue();
 
         assertThat(isHeard(nodes.caller(2, Role.MEMBER, holder(host(2))), follow)).isTrue();
+    }
+
+    /** The node takes a new member for one before the transport does. It believes what a member passes on. */
+    @Test
+    void itCannotPassOnARequestInTheNameOfAnother() {
+        var observer = nodes.caller(9, Role.OBSERVER, holder(OBSERVER));
+        var question = new PeerMessage.AskPosition(5, 6, List.of(), Optional.empty());
+
+        assertThat(isHeard(observer, new PeerMessage.Relayed(new NodeId(2), ONE, question))).isFalse();
+        assertThat(isHeard(observer, new PeerMessage.Relayed(NINE, new NodeId(2), question))).isTrue();
     }
 
     private boolean isHeard(TcpTransport sender, PeerMessage message) {
