@@ -75,11 +75,19 @@ final class Expirations {
         }
     }
 
-    private record Due(long deadline, Expiring expiring, Running run) {}
+    /** A deadline, which includes an {@code extension} by {@link #SHORTEST_REST}. Both are in nanoseconds. */
+    private record Due(long deadline, long extension, Expiring expiring, Running run) {
+
+        /** Of those that were extended to the same deadline, the one that was due first comes first. */
+        static int compare(Due one, Due other) {
+            int order = Long.signum(one.deadline - other.deadline);
+            return order != 0 ? order : Long.compare(other.extension, one.extension);
+        }
+    }
 
     /** No hash table: clients can give all their names one hash code. */
     private final SortedMap<Expiring, Running> running = new TreeMap<>();
-    private final PriorityQueue<Due> queue = new PriorityQueue<>((a, b) -> Long.signum(a.deadline() - b.deadline()));
+    private final PriorityQueue<Due> queue = new PriorityQueue<>(Due::compare);
     private int tidyAt = FEW;
     private boolean counting;
     private boolean recorded;
@@ -211,8 +219,10 @@ final class Expirations {
 
     private void count(Expiring expiring, Running run, long now) {
         run.ending = false;
-        run.deadline = now - stalled + rest(expiring, run);
-        queue.add(new Due(run.deadline, expiring, run));
+        long rest = rest(expiring, run);
+        long extended = Math.max(rest, Math.min(run.nanos, SHORTEST_REST.toNanos()));
+        run.deadline = now - stalled + extended;
+        queue.add(new Due(run.deadline, extended - rest, expiring, run));
         if (queue.size() >= tidyAt) {
             // Most sessions end long before their deadline. Without this, their deadlines would stay in the queue.
             queue.removeIf(this::isObsolete);
@@ -229,8 +239,7 @@ final class Expirations {
         if (used.isEmpty() || !(expiring instanceof Expiring.OfSession(SessionId session))) {
             return run.nanos;
         }
-        long rest = run.nanos - used.getOrDefault(session.opened(), Duration.ZERO).toNanos();
-        return Math.max(rest, Math.min(run.nanos, SHORTEST_REST.toNanos()));
+        return run.nanos - used.getOrDefault(session.opened(), Duration.ZERO).toNanos();
     }
 
     /** The number of deadlines in the queue. */
@@ -294,7 +303,7 @@ final class Expirations {
                 continue;
             }
             if (run.deadline - counted > 0) {
-                queue.add(new Due(run.deadline, due.expiring(), run)); // renewed in the meantime
+                queue.add(new Due(run.deadline, 0, due.expiring(), run)); // renewed in the meantime
             } else {
                 run.ending = true;
                 return Optional.of(Map.entry(due.expiring(), run.end));
@@ -309,7 +318,7 @@ final class Expirations {
         if (counting && run != null && run.ending) {
             run.ending = false;
             run.deadline = now - stalled + nanos;
-            queue.add(new Due(run.deadline, expiring, run));
+            queue.add(new Due(run.deadline, 0, expiring, run));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.HoldName;
@@ -69,5 +70,26 @@ class ExpirationsTest {
         expirations.start(0);
 
         assertThat(expirations.takeExpired(TTL.toNanos() - 1)).isEmpty();
+    }
+
+    /** All of them get the same time for their clients to find the new president. */
+    @Test
+    void sessionsThatAreOverdueAfterAHandOverEndInTheOrderOfTheirOldDeadlines() {
+        var ages = new TreeMap<Position, Duration>();
+        for (int i = 1; i <= 7; i++) {
+            expirations.onChange(new StateChange.SessionBegan(session(i), TTL), 0);
+            ages.put(new Position(i), TTL.plusMillis(100 * (3 * i % 7 - 3)));
+        }
+        expirations.onAges(new SessionAges(ages));
+
+        expirations.start(0);
+
+        long second = Duration.ofSeconds(1).toNanos();
+        assertThat(expirations.takeExpired(second - 1)).isEmpty();
+        assertThat(Stream.generate(() -> expirations.takeExpired(second)).takeWhile(Optional::isPresent))
+                .map(end -> end.orElseThrow().getValue())
+                .containsExactlyElementsOf(Stream.of(2, 4, 6, 1, 3, 5, 7)
+                        .map(number -> new Command.ExpireSession(session(number)))
+                        .toList());
     }
 }

@@ -90,6 +90,12 @@ class SimulationTest {
         assertUnbroken(run(4_015_480));
     }
 
+    /** In this run, a president with a slow disk takes over many sessions that are overdue. */
+    @Test
+    void theOldestSessionEndsFirstAfterAHandOver() {
+        assertUnbroken(run(4_024_982));
+    }
+
     @Test
     void aSeedRunsTheSameTwice() {
         for (long seed = 1; seed <= 2; seed++) {
