@@ -11,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.config.ConfigDataNotFoundException;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
@@ -26,6 +27,8 @@ final class StartupFailures {
 
     /** The sentence, and the exit status. */
     record Refusal(String sentence, ExitStatus exit) {}
+
+    private static final Pattern UNLOADED = Pattern.compile("Unable to load config data from '(.*)'");
 
     private final ConfigurableEnvironment settings;
 
@@ -52,6 +55,7 @@ final class StartupFailures {
                     + unknown.getBundleName() + "', which does not exist. Define it under spring.ssl.bundle");
             case ConfigDataNotFoundException missing -> wrongSetting("a setting under spring.config names "
                     + missing.getReferenceDescription() + ", which does not exist. Correct the path");
+            case IllegalStateException unloaded -> unknownExtension(unloaded);
             case YAMLException wrong -> wrongSetting("a file of settings, such as application.yaml, is not valid YAML. "
                     + remedy(wrong));
             case PortInUseException taken -> wrongSetting(taken(taken.getPort()));
@@ -75,6 +79,17 @@ final class StartupFailures {
         var name = property == null ? unread.getName().toString() : property.getName().toString();
         var value = property == null ? "" : " is '" + property.getValue() + "', which";
         return name + value + " cannot be read: " + expected(unread.getTarget().getType().toClass());
+    }
+
+    /** Spring has no type for this failure, so only its messages tell. A URL is left out: it may have a password. */
+    private static Optional<Refusal> unknownExtension(IllegalStateException failure) {
+        var unloaded = UNLOADED.matcher(String.valueOf(failure.getMessage()));
+        if (!unloaded.matches() || !String.valueOf(failure.getCause()).contains("extension is not known")) {
+            return Optional.empty();
+        }
+        return wrongSetting("a setting under spring.config names '" + unloaded.group(1).replaceFirst("://.*", "://...")
+                + "', whose format is unknown. Name a file that ends in .yaml, .yml or .properties. The name of a"
+                + " directory must end in /");
     }
 
     /** The parser does not know the file's name. Its own text is left out, since it may quote a password. */

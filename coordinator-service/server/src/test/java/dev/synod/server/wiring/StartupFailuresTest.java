@@ -7,11 +7,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Why an instance cannot start, in one sentence that names the setting. */
 class StartupFailuresTest {
@@ -48,6 +52,43 @@ class StartupFailuresTest {
 
         assertThat(failures("server.ssl.bundle", "apu").of(failure)).hasValueSatisfying(
                 refusal -> assertThat(refusal.sentence()).contains("'apu'", "spring.ssl.bundle"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "spring.config.import, own.conf",
+        "spring.config.import, own[.conf]",
+        "spring.config.import, configtre:secrets",
+        "spring.config.location, settings"
+    })
+    void aFileOfSettingsWithAnUnknownExtensionIsAWrongSetting(String setting, String location) {
+        var failure = importing(setting, location);
+
+        assertThat(failures(setting, location).of(failure)).hasValueSatisfying(refusal -> {
+            assertThat(refusal.sentence()).contains("spring.config", "'" + location + "'", ".yaml", "end in /");
+            assertThat(refusal.exit()).isEqualTo(ExitStatus.WRONG_SETTING);
+        });
+    }
+
+    @Test
+    void theAddressOfAServerWithSettingsIsNotQuotedSinceItMayHaveAPassword() {
+        var failure = importing("spring.config.import", "vault://user:secret@host");
+
+        assertThat(new StartupFailures(new StandardEnvironment()).of(failure)).hasValueSatisfying(
+                refusal -> assertThat(refusal.sentence()).contains("'vault://...'").doesNotContain("secret"));
+    }
+
+    @Test
+    void anotherIllegalStateIsUnexpected() {
+        assertThat(failures(SETTING, "").of(new IllegalStateException())).isEmpty();
+        assertThat(failures(SETTING, "").of(new IllegalStateException("Unable to load config data from 'a.yaml'")))
+                .isEmpty();
+    }
+
+    /** As Spring fails when it looks for files of settings. */
+    private static Throwable importing(String setting, String location) {
+        var environment = new MockEnvironment().withProperty(setting, location);
+        return catchThrowable(() -> ConfigDataEnvironmentPostProcessor.applyTo(environment));
     }
 
     /** As Spring fails when it opens a bundle. */
