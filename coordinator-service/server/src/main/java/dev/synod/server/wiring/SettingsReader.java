@@ -28,6 +28,7 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
         var environment = context.getEnvironment();
         var plan = read(environment, HostName.ofThisMachine());
         moveOperationsAside(environment);
+        ManagementSslCheck.refuseIgnored(environment);
         context.getBeanFactory().registerSingleton("plan", plan);
     }
 
