@@ -50,7 +50,7 @@ record DemoAddress(int id, int apiPort, int peerPort) {
                 .toList();
     }
 
-    private static boolean isTaken(int port) {
+    static boolean isTaken(int port) {
         try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort() != port;
         } catch (IOException taken) {

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,7 +28,8 @@ import picocli.CommandLine.Spec;
                     + "running for your own requests until Ctrl-C. From a checkout, it also runs the sample "
                     + "application.",
             "",
-            "The nodes listen on 7171, 7181 and 7191, or on free ports if one of those is in use."
+            "The nodes listen on 7171, 7181 and 7191, or on free ports if one of those is in use or another demo "
+                    + "runs."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:all steps succeeded", " 1:a step failed; the output says why, and where the logs are"})
@@ -63,7 +63,7 @@ public final class DemoCommand implements Callable<Integer> {
         return StopSignal.interrupts(() -> run(home));
     }
 
-    private Path home() throws IOException {
+    Path home() throws IOException {
         if (data.isEmpty()) {
             return Files.createTempDirectory("synod-demo-");
         }
@@ -74,17 +74,23 @@ public final class DemoCommand implements Callable<Integer> {
             throw wrong("no directory can be made at " + data.get() + ". Give --data a path where you may write");
         }
         try (var content = Files.list(directory)) {
-            if (content.findAny().isPresent()) {
+            if (content.findAny().isPresent() || !claim(directory)) {
                 throw wrong("--data must be a new or an empty directory, but " + directory + " is not empty");
             }
         }
         return directory;
     }
 
+    /** Of two demos that both find the directory empty, only one can create the first log. */
+    private static boolean claim(Path directory) throws IOException {
+        return DemoNode.log(directory, 1).toFile().createNewFile();
+    }
+
     private int run(Path home) throws IOException {
         var out = spec.commandLine().getOut();
-        try (var cluster = new DemoCluster(places(out), home)) {
-            var failed = show(cluster, home, out);
+        try (var ports = new DemoPorts(DemoPorts.RESERVATION);
+                var cluster = new DemoCluster(ports.ofNodes(DemoAddress.usual(), out), home)) {
+            var failed = show(cluster, ports, home, out);
             if (failed.isPresent()) {
                 out.println();
                 out.println("The demo failed: " + failed.get() + ". Logs and data are in " + home);
@@ -98,18 +104,9 @@ public final class DemoCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static List<DemoAddress> places(PrintWriter out) throws IOException {
-        var taken = DemoAddress.taken(DemoAddress.usual());
-        if (taken.isEmpty()) {
-            return DemoAddress.usual();
-        }
-        out.println("In use: " + taken + ". The nodes listen on free ports instead.");
-        return DemoAddress.free();
-    }
-
     /** Empty if all steps succeeded, or if the user stopped the demo. */
-    private Optional<String> show(DemoCluster cluster, Path home, PrintWriter out) throws IOException {
-        try (var shops = new SampleInstances(home)) {
+    private Optional<String> show(DemoCluster cluster, DemoPorts ports, Path home, PrintWriter out) throws IOException {
+        try (var shops = new SampleInstances(home, ports)) {
             var detail = verbose ? DemoOutput.Detail.REQUESTS : DemoOutput.Detail.STORY;
             var say = new DemoOutput(out, Terminal.ofThisProcess(), detail, System::nanoTime);
             awaitReady(cluster, out, say);

@@ -27,8 +27,12 @@ final class DemoNode extends DemoProcess {
     private final int id;
 
     private DemoNode(DemoAddress place, Path home, List<String> command) throws IOException {
-        super("node " + place.id(), place.url(), command, home.resolve("node-" + place.id() + ".log"));
+        super("node " + place.id(), place.url(), command, log(home, place.id()));
         id = place.id();
+    }
+
+    static Path log(Path home, int id) {
+        return home.resolve("node-" + id + ".log");
     }
 
     /** Starts a node. Its data and log are in {@code home}. */

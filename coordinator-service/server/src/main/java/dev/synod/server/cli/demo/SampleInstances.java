@@ -2,8 +2,6 @@ package dev.synod.server.cli.demo;
 
 import dev.synod.server.cli.process.ProcessTermination;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,12 +27,14 @@ final class SampleInstances implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(60);
 
     private final Path home;
+    private final DemoPorts ports;
     private final List<ProcessHandle> processes = new ArrayList<>();
     private final List<SampleInstance> shops = new ArrayList<>();
 
     /** Starts no process yet. */
-    SampleInstances(Path home) {
+    SampleInstances(Path home, DemoPorts ports) {
         this.home = home;
+        this.ports = ports;
     }
 
     /** The sample's jar, if it is built; an installed server has none. */
@@ -44,7 +44,7 @@ final class SampleInstances implements AutoCloseable {
 
     /** Starts the database and one instance per node. Returns when all are ready. */
     void start(Path jar, DemoCluster cluster, DemoOutput say) throws IOException, DemoFailedException {
-        int port = freePort();
+        int port = DemoPorts.free();
         var command = command(jar, List.of("database", String.valueOf(port)));
         processes.add(DemoProcess.launch(command, home.resolve("database.log")).toHandle());
         awaitListens(port);
@@ -61,8 +61,7 @@ final class SampleInstances implements AutoCloseable {
 
     private void open(Path jar, DemoNode node, int database) throws IOException {
         var name = "shop-" + node.id();
-        int usual = FIRST_PORT + shops.size();
-        int port = isTaken(usual) ? freePort() : usual;
+        int port = ports.ofSample(FIRST_PORT + shops.size());
         var arguments = List.of(
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
@@ -102,20 +101,6 @@ final class SampleInstances implements AutoCloseable {
             }
         }
         throw new DemoFailedException("the database does not listen after " + START.toSeconds() + " s");
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private static boolean isTaken(int port) {
-        try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort() != port;
-        } catch (IOException taken) {
-            return true;
-        }
     }
 
     @Override
