@@ -9,6 +9,7 @@ import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.Machine;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.World;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** In some runs, an observer passes on bytes as commands that are none. No node may end by them. */
@@ -70,6 +71,9 @@ public final class BrokenSidecar {
             bytes[1] = 0;
             bytes[HEAD] = 1;
             bytes[HEAD + 1] = (byte) chance.below(30);
+        }
+        if (bytes.length >= HEAD && chance.happens(0.9)) { // the president refuses another node's request id
+            ByteBuffer.wrap(bytes).putInt(1, SELF.number());
         }
         return bytes;
     }
