@@ -78,7 +78,7 @@ class ExpirationsTest {
         var ages = new TreeMap<Position, Duration>();
         for (int i = 1; i <= 7; i++) {
             expirations.onChange(new StateChange.SessionBegan(session(i), TTL), 0);
-            ages.put(new Position(i), TTL.plusMillis(100 * (3 * i % 7 - 3)));
+            ages.put(new Position(i), TTL.plusMillis(100L * (3 * i % 7 - 3)));
         }
         expirations.onAges(new SessionAges(ages));
 
