@@ -255,7 +255,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         var initial = Configuration.founding(members);
         var through = new Slot(System.currentTimeMillis());
         var empty = new SnapshotContents(SnapshotMetadata.of(initial), new CoordinationState());
-        var journal = MemoryJournal.ofSingleNode();
+        var journal = MemoryJournal.ofTemporaryCluster();
         journal.storeSnapshot(new Snapshot(through, SnapshotCodec.encode(empty.raised(through, initial))));
         journal.compactTo(through, List.of());
         return journal;

@@ -28,8 +28,8 @@ public final class MemoryJournal implements Journal {
         return new MemoryJournal(false);
     }
 
-    /** Returns the journal of a cluster's only node. When it ends, no other node relies on its promises. */
-    public static MemoryJournal ofSingleNode() {
+    /** Returns the journal of a voter whose whole cluster ends with it. So no other node relies on its promises. */
+    public static MemoryJournal ofTemporaryCluster() {
         return new MemoryJournal(true);
     }
 

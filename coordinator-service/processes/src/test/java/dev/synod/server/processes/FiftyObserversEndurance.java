@@ -150,7 +150,7 @@ class FiftyObserversEndurance {
 
     private void observe(int wanted) {
         for (int started = running.size() - voters.size(); started < wanted; started++) {
-            start(new NodeId(FIRST_OBSERVER + started), MemoryJournal.ofSingleNode());
+            start(new NodeId(FIRST_OBSERVER + started), MemoryJournal.ofTemporaryCluster());
         }
         Await.until("all observers are ready", Duration.ofSeconds(60), () ->
                 running.values().stream().allMatch(member -> member.node().status().ready()));

@@ -355,9 +355,11 @@ class LauncherTest {
         var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
         preparedOptions();
 
-        assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor");
+        assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor", "-Ddev.synod.warm-up=true");
         Files.writeString(tools.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
-        assertThat(synod(jdk, "server").said()).contains("started ").doesNotContain("Tier2ProfileDelayFactor");
+        assertThat(synod(jdk, "server").said())
+                .contains("started ")
+                .doesNotContain("Tier2ProfileDelayFactor", "warm-up");
     }
 
     @Test

@@ -55,7 +55,7 @@ class ServerUnderTest {
         return new Node(
                 settings,
                 new NodePorts(
-                        MemoryJournal.ofSingleNode(),
+                        MemoryJournal.ofTemporaryCluster(),
                         (to, message) -> {},
                         clock,
                         bound -> ThreadLocalRandom.current().nextLong(bound),

@@ -167,7 +167,7 @@ class OpenedJournalTest {
 
     @Test
     void anEmbeddedNodeRemembersNothingButItsNewestSnapshot() {
-        var journal = MemoryJournal.ofSingleNode();
+        var journal = MemoryJournal.ofTemporaryCluster();
         var snapshot = new Snapshot(new Slot(7), new byte[] {1});
         assertThat(journal.storeSnapshot(snapshot)).isTrue();
         assertThat(journal.snapshot()).isEmpty();

@@ -48,7 +48,7 @@ class EventStreamTest {
     private final Node node = new Node(
             SingleNode.settings(Duration.ofMillis(10), Duration.ofMillis(50)),
             new NodePorts(
-                    MemoryJournal.ofSingleNode(),
+                    MemoryJournal.ofTemporaryCluster(),
                     (to, message) -> {},
                     new MachineClock(),
                     bound -> ThreadLocalRandom.current().nextLong(bound),
