@@ -13,7 +13,7 @@ public final class WireRoundTrip {
 
     /** Returns the message as its receiver would read it. */
     public static PeerMessage of(PeerMessage message) {
-        var frame = new ByteArrayOutputStream();
+        var frame = new ByteArrayOutputStream(); // a connection writes to a stream; toByteArray has another encoder
         try {
             Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(message)).build().writeTo(frame);
         } catch (IOException impossible) {

@@ -41,7 +41,7 @@ final class PeerMessagesTest {
     void everyMessageComesBackAsItWentOut() {
         for (long seed = 1; seed <= 200; seed++) {
             for (PeerMessage message : new RandomMessages(seed).oneOfEach()) {
-                assertThat(content(throughBytes(message))).as("seed %d", seed).isEqualTo(content(message));
+                assertThat(content(WireRoundTrip.of(message))).as("seed %d", seed).isEqualTo(content(message));
             }
         }
     }
@@ -183,12 +183,6 @@ final class PeerMessagesTest {
             }
         }
         return random.nextInt(3) == 0 ? Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)) : bytes;
-    }
-
-    private static PeerMessage throughBytes(PeerMessage message) {
-        byte[] bytes = Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(message)).build().toByteArray();
-        Wire.Parcel parcel = WireReader.PARCELS.parse(bytes).orElseThrow();
-        return PeerMessages.fromWire(parcel.getMessages(0));
     }
 
     private static Set<Class<?>> kinds() {
