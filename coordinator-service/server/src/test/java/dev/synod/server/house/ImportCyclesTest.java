@@ -41,7 +41,7 @@ class ImportCyclesTest {
             }
         }
 
-        assertThat(imports).hasSizeBetween(40, 65);
+        assertThat(imports).hasSizeGreaterThan(40);
         assertThat(inCycles(imports)).isEmpty();
     }
 

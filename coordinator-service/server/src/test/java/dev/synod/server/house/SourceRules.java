@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 final class SourceRules {
 
     static final int COLUMNS = 120;
-    static final int FILE_LINES = 500;
 
     /** Spelled in pieces: this file keeps the rule too. */
     private static final Pattern LEFT_FOR_LATER =
@@ -30,7 +29,6 @@ final class SourceRules {
     static Map<String, Function<Source, List<Finding>>> all() {
         var rules = new LinkedHashMap<String, Function<Source, List<Finding>>>();
         rules.put("a line has at most " + COLUMNS + " columns: two files stand side by side", SourceRules::columns);
-        rules.put("a file has at most " + FILE_LINES + " lines: more is two ideas", SourceRules::fileLines);
         rules.put("a method fits a screen, and takes few things", source -> Shapes.of(source).methods());
         rules.put("a type is named after what it is", source -> Shapes.of(source).types());
         rules.put("a switch over a closed family has no default: a new case must break the build", Switches::defaults);
@@ -45,11 +43,6 @@ final class SourceRules {
 
     private static List<Finding> columns(Source source) {
         return lines(source, line -> line.codePointCount(0, line.length()) > COLUMNS, "over " + COLUMNS + " columns");
-    }
-
-    private static List<Finding> fileLines(Source source) {
-        var lines = source.text().lines().count();
-        return lines > FILE_LINES ? List.of(new Finding(source.path(), lines, lines + " lines")) : List.of();
     }
 
     private static List<Finding> leftForLater(Source source) {

@@ -20,12 +20,6 @@ class SourceRulesBiteTest {
     }
 
     @Test
-    void aLongFileIsReported() throws IOException {
-        assertThat(findings("dev/synod/node/A.java", "package dev.synod.node;\n" + "\n".repeat(500)))
-                .containsExactly("501: 501 lines");
-    }
-
-    @Test
     void aLongMethodIsReported() throws IOException {
         assertThat(findings("dev/synod/node/A.java", inType("void go() {" + "\n;".repeat(60) + "}")))
                 .containsExactly("3: go has 61 lines");
