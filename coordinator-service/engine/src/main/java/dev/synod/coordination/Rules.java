@@ -36,10 +36,13 @@ public enum Rules {
     LEAVES_USED_SESSIONS,
 
     /** Beyond the limit, a stored context keeps its retired processes: a copy without them would take more memory. */
-    KEEPS_SHARED_CONTEXTS;
+    KEEPS_SHARED_CONTEXTS,
+
+    /** The rules of feature level 12. */
+    LEVEL_12;
 
     /** The rules of the highest feature level. */
-    public static final Rules NEWEST = KEEPS_SHARED_CONTEXTS;
+    public static final Rules NEWEST = LEVEL_12;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

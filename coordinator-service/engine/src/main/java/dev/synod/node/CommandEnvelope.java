@@ -57,6 +57,9 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
+        if (level >= FeatureLevel.LEVEL_12) {
+            return Rules.LEVEL_12;
+        }
         if (level >= FeatureLevel.KEEPS_SHARED_CONTEXTS) {
             return Rules.KEEPS_SHARED_CONTEXTS;
         }

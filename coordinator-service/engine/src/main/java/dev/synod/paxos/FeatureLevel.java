@@ -49,8 +49,11 @@ public final class FeatureLevel {
     /** From this level on, a state beyond its limit does not copy a context to leave out retired processes. */
     public static final int KEEPS_SHARED_CONTEXTS = 11;
 
+    /** The level after that of release 0.1.0. */
+    public static final int LEVEL_12 = 12;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = 11;
+    public static final int NEWEST = LEVEL_12;
 
     private FeatureLevel() {}
 }
