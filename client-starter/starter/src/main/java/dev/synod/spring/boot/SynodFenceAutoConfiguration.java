@@ -7,6 +7,7 @@ import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceGuards;
 import dev.synod.spring.fence.FencedInterceptor;
 import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.fence.TableSchema;
 import jakarta.servlet.Filter;
 import javax.sql.DataSource;
 import org.aopalliance.aop.Advice;
@@ -26,6 +27,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -34,6 +36,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.util.ClassUtils;
@@ -80,8 +83,9 @@ public final class SynodFenceAutoConfiguration {
     @Bean
     @ConditionalOnSingleCandidate(DataSource.class)
     @ConditionalOnMissingBean
-    FenceGuard synodFenceGuard(DataSource dataSource) {
-        return new FenceGuard(dataSource);
+    @DependsOnDatabaseInitialization
+    FenceGuard synodFenceGuard(DataSource dataSource, Environment environment) {
+        return new FenceGuard(dataSource, TableSchema.of(FenceGuard.TABLE, dataSource, environment));
     }
 
     @Bean
@@ -89,8 +93,10 @@ public final class SynodFenceAutoConfiguration {
     @ConditionalOnMissingBean(name = "synodFenceTableInitializer")
     @Conditional(MayCreateTable.class)
     @Lazy(false)
-    TableInitializer synodFenceTableInitializer(DataSource dataSource, SynodFenceProperties properties) {
-        return new TableInitializer(dataSource, properties.initialize(), "fence");
+    TableInitializer synodFenceTableInitializer(
+            DataSource dataSource, SynodFenceProperties properties, Environment environment) {
+        var schema = TableSchema.of(FenceGuard.TABLE, dataSource, environment);
+        return new TableInitializer(dataSource, schema, properties.initialize(), "fence");
     }
 
     /** Leaves a needless initializer out: it connects at the start, and each {@code JdbcTemplate} depends on it. */

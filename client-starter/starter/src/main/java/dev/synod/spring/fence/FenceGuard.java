@@ -28,6 +28,9 @@ import org.springframework.util.ClassUtils;
  */
 public final class FenceGuard {
 
+    /** The table of the guard rows. */
+    public static final String TABLE = "synod_fence";
+
     private static final int ATTEMPTS = 5;
 
     private static final boolean HAS_JPA = Stream.of(
@@ -35,9 +38,15 @@ public final class FenceGuard {
             .allMatch(type -> ClassUtils.isPresent(type, FenceGuard.class.getClassLoader()));
 
     private final DataSource dataSource;
+    private final TableSchema schema;
     private final StoredTokens stored = new StoredTokens();
 
     public FenceGuard(DataSource dataSource) {
+        this(dataSource, TableSchema.DEFAULT);
+    }
+
+    public FenceGuard(DataSource dataSource, TableSchema schema) {
+        this.schema = schema;
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
@@ -74,7 +83,7 @@ public final class FenceGuard {
             var before = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
-                var row = new GuardRow(connection, name, fencingToken);
+                var row = new GuardRow(connection, schema, name, fencingToken);
                 if (!isStored(row, fencingToken)) {
                     raise(connection, row);
                 }
@@ -131,7 +140,7 @@ public final class FenceGuard {
      */
     public void check(Connection connection, String name, long fencingToken) {
         requireTransaction(connection);
-        new GuardRow(connection, name, fencingToken).check();
+        new GuardRow(connection, schema, name, fencingToken).check();
     }
 
     /**
@@ -165,7 +174,7 @@ public final class FenceGuard {
         }
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
-            var row = new GuardRow(connection, name, fencingToken);
+            var row = new GuardRow(connection, schema, name, fencingToken);
             var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             boolean hasJoined = holder.equals(ofCaller);
             boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
@@ -233,10 +242,15 @@ public final class FenceGuard {
      */
     void requireTable() {
         try (var connection = dataSource.getConnection()) {
-            new GuardRow(connection, "synod", Long.MAX_VALUE).look();
+            new GuardRow(connection, schema, "synod", Long.MAX_VALUE).look();
         } catch (SQLException failed) {
             throw new DataAccessResourceFailureException("the database does not answer", failed);
         }
+    }
+
+    /** The name of the schema in which it looks for its table. */
+    String schemaName() {
+        return schema.nameIn(dataSource);
     }
 
     private void inTransaction(Consumer<Connection> work) {
@@ -271,7 +285,8 @@ public final class FenceGuard {
         public void beforeCommit(boolean readOnly) {
             // A read-only transaction needs no check, and must not lock rows.
             if (!readOnly) {
-                guard.inTransaction(connection -> new GuardRow(connection, name, fencingToken).confirm(isolation));
+                guard.inTransaction(
+                        connection -> new GuardRow(connection, guard.schema, name, fencingToken).confirm(isolation));
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }
         }

@@ -57,13 +57,17 @@ public final class FenceGuards {
      * @throws MisusedAnnotationException if there is no guard, or no table
      */
     void check(Method method, Class<?> target) {
+        var guard = of(method, target);
         try {
-            of(method, target).requireTable();
+            guard.requireTable();
         } catch (InvalidDataAccessResourceUsageException missing) {
             throw new MisusedAnnotationException(
                     method,
-                    "is @Fenced, but the database of its transactions has no usable table synod_fence",
-                    "Create the table with your migrations, or set synod.client.fence.initialize=always.");
+                    "is @Fenced, but the database of its transactions has no usable table synod_fence in the schema "
+                            + guard.schemaName(),
+                    "Create the table with your migrations, or set synod.client.fence.initialize=always. If it is in"
+                            + " another schema, set " + TableSchema.SETTING + ", or pass the schema to your own"
+                            + " FenceGuard bean.");
         } catch (DataAccessResourceFailureException unreachable) {
             LOG.warn("the table synod_fence could not be checked: {}", unreachable.getMessage());
         }

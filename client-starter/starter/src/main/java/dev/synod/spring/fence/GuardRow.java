@@ -31,21 +31,23 @@ final class GuardRow {
     private static final String READ_ONLY_TRANSACTION = "25006";
 
     private final Connection connection;
+    private final String table;
     private final String name;
     private final long token;
 
-    GuardRow(Connection connection, String name, long token) {
+    GuardRow(Connection connection, TableSchema schema, String name, long token) {
         if (token < 1) {
             throw new IllegalArgumentException("a fencing token must be at least 1, not " + token);
         }
         this.connection = connection;
+        this.table = schema.qualify(FenceGuard.TABLE);
         this.name = name;
         this.token = token;
     }
 
     /** Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends. */
     void raise() {
-        var warning = RowWaitWarning.schedule("synod_fence", name);
+        var warning = RowWaitWarning.schedule(table, name);
         try {
             inDatabase(this::store);
         } finally {
@@ -72,24 +74,24 @@ final class GuardRow {
     private void store() throws SQLException {
         var dialect = Dialect.of(connection);
         if (dialect == Dialect.MYSQL) {
-            write(dialect.insert(), false);
-        } else if (write(dialect.raise(), true) == 0) {
-            var found = read(dialect.look());
+            write(dialect.insert(table), false);
+        } else if (write(dialect.raise(table), true) == 0) {
+            var found = read(dialect.look(table));
             if (found.isEmpty()) {
                 insert(dialect);
             }
             if (found.orElse(0) < token) {
                 // Another transaction has inserted the row in the meantime, perhaps with a smaller token.
-                write(dialect.raise(), true);
+                write(dialect.raise(table), true);
             }
         }
-        require(read(dialect.confirm()));
+        require(read(dialect.confirm(table)));
     }
 
     /** Requires that the row has no larger token until this transaction ends. Replaces a smaller one. */
     void check() {
         inDatabase(() -> {
-            var current = read(Dialect.of(connection).confirm());
+            var current = read(Dialect.of(connection).confirm(table));
             if (current.isPresent() && current.getAsLong() >= token) {
                 require(current);
             } else {
@@ -122,7 +124,7 @@ final class GuardRow {
     /** Reads the token in the row as this transaction sees it, without waiting for locks. */
     OptionalLong look() {
         var seen = new AtomicReference<>(OptionalLong.empty());
-        inDatabase(() -> seen.set(read(Dialect.of(connection).look())));
+        inDatabase(() -> seen.set(read(Dialect.of(connection).look(table))));
         if (seen.get().isPresent()) {
             require(seen.get());
         }
@@ -141,7 +143,7 @@ final class GuardRow {
 
     private void insert(Dialect dialect) throws SQLException {
         try {
-            write(dialect.insert(), false);
+            write(dialect.insert(table), false);
         } catch (SQLException failed) {
             // Another transaction has inserted the row: continue.
             if (!(TRANSLATOR.translate("guard", null, failed) instanceof DuplicateKeyException)) {
@@ -182,7 +184,7 @@ final class GuardRow {
         var translated = TRANSLATOR.translate("guard row", null, failed);
         if (translated instanceof BadSqlGrammarException) {
             return new InvalidDataAccessResourceUsageException(
-                    "the table synod_fence is missing or has other columns: set"
+                    "the table " + table + " is missing or has other columns: set"
                             + " synod.client.fence.initialize=always, or create it with"
                             + " dev/synod/spring/fence/schema-*.sql. If it exists, grant SELECT, INSERT and UPDATE",
                     failed);
@@ -254,13 +256,12 @@ final class GuardRow {
                 + " raised_at = if(token < values(token), current_timestamp, raised_at),"
                 + " token = greatest(token, values(token))");
 
-        private final String confirm;
-        private final String insert;
+        private final String lock;
+        private final String conflict;
 
         Dialect(String lock, String conflict) {
-            this.confirm = "select token from synod_fence where name = ?" + lock;
-            this.insert =
-                    "insert into synod_fence (token, name, raised_at) values (?, ?, current_timestamp)" + conflict;
+            this.lock = lock;
+            this.conflict = conflict;
         }
 
         static Dialect of(Connection connection) throws SQLException {
@@ -276,26 +277,26 @@ final class GuardRow {
         }
 
         /** Reads the row's token, and keeps other transactions from changing it until this transaction ends. */
-        String confirm() {
-            return confirm;
+        String confirm(String table) {
+            return look(table) + lock;
         }
 
         /**
          * Stores the token in an existing row with a smaller one. Does not lock a row with the same token, so holders
          * of one token do not wait for each other.
          */
-        String raise() {
-            return "update synod_fence set token = ?, raised_at = current_timestamp where name = ? and token < ?";
+        String raise(String table) {
+            return "update " + table + " set token = ?, raised_at = current_timestamp where name = ? and token < ?";
         }
 
         /** Inserts the row of a name, if it does not exist. */
-        String insert() {
-            return insert;
+        String insert(String table) {
+            return "insert into " + table + " (token, name, raised_at) values (?, ?, current_timestamp)" + conflict;
         }
 
         /** Reads the row's token without a lock. */
-        String look() {
-            return "select token from synod_fence where name = ?";
+        String look(String table) {
+            return "select token from " + table + " where name = ?";
         }
     }
 }

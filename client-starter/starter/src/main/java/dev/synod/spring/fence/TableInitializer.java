@@ -1,6 +1,8 @@
 package dev.synod.spring.fence;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.DatabaseMetaData;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.sql.DataSource;
@@ -9,18 +11,42 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.Resource;
 import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.MetaDataAccessException;
+import org.springframework.util.function.ThrowingConsumer;
 
 /** Creates one of Synod's tables if it is missing. Does nothing in a database for which there is no script. */
 public final class TableInitializer extends DataSourceScriptDatabaseInitializer {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableInitializer.class);
 
+    private final TableSchema schema;
+
     /** @param folder the scripts' folder: {@code fence} or {@code listener} */
     public TableInitializer(DataSource dataSource, DatabaseInitializationMode mode, String folder) {
+        this(dataSource, TableSchema.DEFAULT, mode, folder);
+    }
+
+    /** Creates the table in a schema, which must exist. */
+    public TableInitializer(
+            DataSource dataSource, TableSchema schema, DatabaseInitializationMode mode, String folder) {
         super(dataSource, settings(dataSource, mode, folder));
+        this.schema = schema;
+    }
+
+    /** The scripts name no schema, since users copy them into their migrations. */
+    @Override
+    protected void runScripts(Scripts scripts) {
+        var qualified = new ArrayList<Resource>();
+        scripts.forEach(ThrowingConsumer.of(script -> qualified.add(new ByteArrayResource(
+                script.getContentAsString(StandardCharsets.UTF_8)
+                        .replace("table if not exists ", "table if not exists " + schema.qualify(""))
+                        .getBytes(StandardCharsets.UTF_8),
+                script.getDescription()))));
+        super.runScripts(new Scripts(qualified).encoding(StandardCharsets.UTF_8));
     }
 
     /** Tries twice: in PostgreSQL, "if not exists" fails if another process creates the table at the same time. */

@@ -4,6 +4,7 @@ import dev.synod.api.Generations;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.fence.RowWaitWarning;
+import dev.synod.spring.fence.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
@@ -41,12 +42,16 @@ import org.springframework.util.StringUtils;
  */
 final class JdbcCursor implements CausalCursor {
 
+    static final String TABLE = "synod_cursor";
+
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
 
     /** PostgreSQL's answer to each statement of a transaction after one that has failed. */
     private static final String EARLIER_STATEMENT_FAILED = "25P02";
 
     private final DataSource dataSource;
+    private final TableSchema schema;
+    private final String table;
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager transactions;
     private final TransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
@@ -60,8 +65,10 @@ final class JdbcCursor implements CausalCursor {
         }
     }
 
-    JdbcCursor(DataSource dataSource, PlatformTransactionManager transactions, Events events) {
+    JdbcCursor(DataSource dataSource, TableSchema schema, PlatformTransactionManager transactions, Events events) {
         this.events = events;
+        this.schema = schema;
+        table = schema.qualify(TABLE);
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
@@ -75,10 +82,11 @@ final class JdbcCursor implements CausalCursor {
     @Override
     public Optional<String> problem() {
         try {
-            jdbc.queryForList("select token from synod_cursor where topic = '' and name = ''");
+            jdbc.queryForList("select token from " + table + " where topic = '' and name = ''");
             return Optional.empty();
         } catch (BadSqlGrammarException missing) {
-            return Optional.of("the table synod_cursor is missing or has other columns");
+            return Optional.of("the table synod_cursor is missing or has other columns, in the schema "
+                    + schema.nameIn(dataSource) + " (" + TableSchema.SETTING + " names another)");
         } catch (DataAccessException unreachable) {
             return Optional.empty();
         }
@@ -87,7 +95,7 @@ final class JdbcCursor implements CausalCursor {
     @Override
     public OptionalLong take(Reader reader) {
         long token = reader.fencingToken();
-        var warning = RowWaitWarning.schedule("synod_cursor", reader.name());
+        var warning = RowWaitWarning.schedule(table, reader.name());
         try {
             return Objects.requireNonNull(alone.execute(status -> raise(reader))).stream()
                     .mapToLong(row -> row.token() == token ? row.passed() : followRestore(reader, row))
@@ -102,7 +110,7 @@ final class JdbcCursor implements CausalCursor {
         long passed = new TopicBounds(events, reader.topic()).lastBeforeRestore(row.token(), row.passed());
         alone.executeWithoutResult(status -> {
             int moved = jdbc.update(
-                    "update synod_cursor set token = ?, passed = ?"
+                    "update " + table + " set token = ?, passed = ?"
                             + " where topic = ? and name = ? and token = ? and passed = ?",
                     reader.fencingToken(), passed, reader.topic(), reader.name(), row.token(), row.passed());
             if (moved == 0) {
@@ -125,7 +133,7 @@ final class JdbcCursor implements CausalCursor {
         long token = reader.fencingToken();
         try {
             jdbc.update(
-                    "update synod_cursor set token = ?"
+                    "update " + table + " set token = ?"
                             + " where topic = ? and name = ? and (token < 1 or token between ? and ?)",
                     token, reader.topic(), reader.name(), Generations.of(token) * Generations.LENGTH, token);
             var row = row(reader);
@@ -135,7 +143,7 @@ final class JdbcCursor implements CausalCursor {
             return row;
         } catch (BadSqlGrammarException missing) {
             throw new InvalidDataAccessResourceUsageException(
-                    "the table synod_cursor is missing or has other columns: set"
+                    "the table " + table + " is missing or has other columns: set"
                             + " synod.client.cursor.initialize=always, or create it with"
                             + " dev/synod/spring/listener/schema-*.sql",
                     missing);
@@ -145,7 +153,7 @@ final class JdbcCursor implements CausalCursor {
     @Override
     public void begin(Reader reader, long sequence) {
         alone.executeWithoutResult(status -> jdbc.update(
-                "insert into synod_cursor (topic, name, token, passed, moved_at)"
+                "insert into " + table + " (topic, name, token, passed, moved_at)"
                         + " values (?, ?, ?, ?, current_timestamp)",
                 reader.topic(), reader.name(), reader.fencingToken(), sequence));
     }
@@ -224,7 +232,7 @@ final class JdbcCursor implements CausalCursor {
      */
     private void pass(Reader reader, long least, long sequence) {
         int moved = jdbc.update(
-                "update synod_cursor set passed = ?, moved_at = current_timestamp"
+                "update " + table + " set passed = ?, moved_at = current_timestamp"
                         + " where topic = ? and name = ? and token = ? and passed >= ? and passed < ?",
                 sequence, reader.topic(), reader.name(), reader.fencingToken(), least, sequence);
         if (moved == 0) {
@@ -248,7 +256,7 @@ final class JdbcCursor implements CausalCursor {
 
     private Optional<Row> row(Reader reader) {
         var rows = jdbc.query(
-                "select token, passed from synod_cursor where topic = ? and name = ?",
+                "select token, passed from " + table + " where topic = ? and name = ?",
                 (columns, number) -> new Row(columns.getLong(1), columns.getLong(2)),
                 reader.topic(), reader.name());
         return rows.stream().findFirst();

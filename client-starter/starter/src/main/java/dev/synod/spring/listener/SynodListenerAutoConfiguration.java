@@ -8,6 +8,7 @@ import dev.synod.client.Timers;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.fence.TableSchema;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -21,10 +22,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
@@ -90,16 +93,20 @@ public final class SynodListenerAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(CausalCursor.class)
-        JdbcCursor synodJdbcCursor(DataSource dataSource, PlatformTransactionManager transactions, Events events) {
-            return new JdbcCursor(dataSource, transactions, events);
+        @DependsOnDatabaseInitialization
+        JdbcCursor synodJdbcCursor(
+                DataSource dataSource, PlatformTransactionManager transactions, Events events, Environment settings) {
+            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
+            return new JdbcCursor(dataSource, schema, transactions, events);
         }
 
         @Bean
         @ConditionalOnMissingBean(name = "synodCursorTableInitializer")
         @Lazy(false)
         TableInitializer synodCursorTableInitializer(
-                DataSource dataSource, SynodCursorProperties properties) {
-            return new TableInitializer(dataSource, properties.initialize(), "listener");
+                DataSource dataSource, SynodCursorProperties properties, Environment settings) {
+            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
+            return new TableInitializer(dataSource, schema, properties.initialize(), "listener");
         }
     }
 }

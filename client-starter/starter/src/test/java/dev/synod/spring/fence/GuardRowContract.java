@@ -79,11 +79,11 @@ abstract class GuardRowContract {
     void whoReadLongAgoIsRefusedWhenItChecksLate(int isolation) throws SQLException {
         guard.raise(name, 1);
         try (var late = transaction(isolation)) {
-            assertThat(new GuardRow(late, name, 1).look()).isEqualTo(OptionalLong.of(1));
+            assertThat(row(late, name, 1).look()).isEqualTo(OptionalLong.of(1));
 
             guard.raise(name, 2);
 
-            assertThatThrownBy(() -> new GuardRow(late, name, 1).confirm(isolation))
+            assertThatThrownBy(() -> row(late, name, 1).confirm(isolation))
                     .isInstanceOf(StaleFencingTokenException.class);
             late.rollback();
         }
@@ -107,10 +107,10 @@ abstract class GuardRowContract {
     void whoRaisesWaitsForThoseWhoAreAboutToCommit() throws Exception {
         guard.raise(name, 1);
         try (var first = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            new GuardRow(first, name, 1).confirm(Connection.TRANSACTION_READ_COMMITTED);
+            row(first, name, 1).confirm(Connection.TRANSACTION_READ_COMMITTED);
             try (var impatient = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
                 soonTired(impatient);
-                assertThatThrownBy(() -> new GuardRow(impatient, name, 2).raise())
+                assertThatThrownBy(() -> row(impatient, name, 2).raise())
                         .isInstanceOf(DataAccessException.class)
                         .isNotInstanceOf(StaleFencingTokenException.class);
                 impatient.rollback();
@@ -127,8 +127,8 @@ abstract class GuardRowContract {
         try (var first = transaction(Connection.TRANSACTION_REPEATABLE_READ);
                 var second = transaction(Connection.TRANSACTION_REPEATABLE_READ)) {
             soonTired(second);
-            new GuardRow(first, name + "-2", 1).raise();
-            new GuardRow(second, name, 2).raise();
+            row(first, name + "-2", 1).raise();
+            row(second, name, 2).raise();
             second.commit();
         }
 
@@ -150,7 +150,7 @@ abstract class GuardRowContract {
     @Test
     void whoFoundNoRowRaisesTheOneThatAnotherInsertedMeanwhile() throws SQLException {
         try (var late = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
-            new GuardRow(beforeItsInsert(late, () -> guard.raise(name, 1)), name, 2).raise();
+            row(beforeItsInsert(late, () -> guard.raise(name, 1)), name, 2).raise();
             late.commit();
         }
 
@@ -225,5 +225,9 @@ abstract class GuardRowContract {
         return new JdbcTemplate(database)
                 .queryForList("select token from synod_fence where name = ?", Long.class, name)
                 .get(0);
+    }
+
+    private static GuardRow row(Connection connection, String name, long token) {
+        return new GuardRow(connection, TableSchema.DEFAULT, name, token);
     }
 }

@@ -7,6 +7,7 @@ import dev.synod.api.Generations;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.fence.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,8 @@ abstract class JdbcCursorContract {
     }
 
     static JdbcCursor cursor(DataSource database, DataSource ofTransactions) {
-        return new JdbcCursor(database, new JdbcTransactionManager(ofTransactions), new EmptyTopics());
+        return new JdbcCursor(
+                database, TableSchema.DEFAULT, new JdbcTransactionManager(ofTransactions), new EmptyTopics());
     }
 
     private static final class EmptyTopics implements Events {

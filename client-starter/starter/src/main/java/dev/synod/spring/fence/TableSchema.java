@@ -1,0 +1,76 @@
+package dev.synod.spring.fence;
+
+import java.sql.Connection;
+import java.util.Objects;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.StringUtils;
+
+/** The database schema that has Synod's tables. In MySQL and MariaDB, it is a database. */
+public final class TableSchema {
+
+    /** The schema in which a connection looks for a table without a schema's name. */
+    public static final TableSchema DEFAULT = new TableSchema(null);
+
+    /** The setting that names the schema. */
+    public static final String SETTING = "synod.client.schema";
+
+    private static final String OF_HIBERNATE = "spring.jpa.properties.hibernate.default_schema";
+
+    private final @Nullable String name;
+
+    private TableSchema(@Nullable String name) {
+        this.name = name;
+    }
+
+    /** The schema with this name, as it is written in SQL: with quotes if it needs them. */
+    public static TableSchema named(String name) {
+        return new TableSchema(name.strip());
+    }
+
+    /**
+     * The schema that {@link #SETTING} names. Without it, Hibernate's default schema if only that has the table, and
+     * otherwise {@link #DEFAULT}. So an application keeps the table that its running instances use.
+     */
+    public static TableSchema of(String table, DataSource database, Environment environment) {
+        return configured(Binder.get(environment).bind(SETTING, String.class).orElse(null))
+                .or(() -> configured(environment.getProperty(OF_HIBERNATE))
+                        .filter(schema -> DEFAULT.lacks(table, database) && !schema.lacks(table, database)))
+                .orElse(DEFAULT);
+    }
+
+    private static Optional<TableSchema> configured(@Nullable String name) {
+        return Optional.ofNullable(name).filter(StringUtils::hasText).map(TableSchema::named);
+    }
+
+    /** False if the database does not answer. */
+    private boolean lacks(String table, DataSource database) {
+        try {
+            new JdbcTemplate(database).execute("select 1 from " + qualify(table) + " where 1 = 0");
+            return false;
+        } catch (BadSqlGrammarException missing) {
+            return true;
+        } catch (DataAccessException | IllegalStateException unreachable) {
+            return false; // a routing DataSource may need a tenant
+        }
+    }
+
+    /** The table's name in SQL. */
+    public String qualify(String table) {
+        return name == null ? table : name + "." + table;
+    }
+
+    /** The schema's name, for a message about a missing table. Asks the database for that of {@link #DEFAULT}. */
+    public String nameIn(DataSource database) {
+        return name != null
+                ? name
+                : new JdbcTemplate(database).execute((Connection connection) -> Objects.requireNonNullElse(
+                        connection.getSchema(), String.valueOf(connection.getCatalog())));
+    }
+}
