@@ -13,6 +13,7 @@ import dev.synod.node.Snapshot;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
 import dev.synod.paxos.Configuration;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
@@ -252,7 +253,7 @@ public final class EmbeddedCluster implements AutoCloseable {
      * larger than those that a database remembers from earlier runs of the application.
      */
     private static MemoryJournal founded(SortedMap<NodeId, String> members) {
-        var initial = Configuration.founding(members);
+        var initial = Configuration.founding(members).raisedTo(FeatureLevel.NEWEST);
         var through = new Slot(System.currentTimeMillis());
         var empty = new SnapshotContents(SnapshotMetadata.of(initial), new CoordinationState());
         var journal = MemoryJournal.ofTemporaryCluster();

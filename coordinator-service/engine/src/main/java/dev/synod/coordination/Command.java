@@ -162,7 +162,7 @@ public sealed interface Command {
      * refused, nothing remains of a new session.
      *
      * <p>With {@link LeaveQueue} or {@link LeaveMany} it takes such a request back: it also closes the session, unless
-     * that has something else by now, or has released a hold ({@link Rules#LEAVES_USED_SESSIONS}).
+     * that has something else by now, or has released a hold.
      *
      * @param open has a key
      * @param command creates something or leaves a queue. It is applied in this session, whichever it names

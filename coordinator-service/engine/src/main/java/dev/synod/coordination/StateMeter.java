@@ -24,8 +24,7 @@ public final class StateMeter {
 
     /**
      * The largest limit, in bytes. A written state takes at most one and a half times the memory that this class
-     * counts with {@link Counting#COMPLETE}, so it stays below 2 GiB. Arrays, and the lengths in snapshots, cannot be
-     * larger.
+     * counts, so it stays below 2 GiB. Arrays, and the lengths in snapshots, cannot be larger.
      */
     public static final long MOST = 1L << 30;
 
@@ -44,13 +43,12 @@ public final class StateMeter {
     /** How many stored vectors have each process. They share its name, and keep it after the process is retired. */
     private final Map<String, int[]> names = new LinkedHashMap<>();
 
-    private Counting counting = Counting.PARTIAL;
     private long nameBytes;
     private long limit = STANDARD;
     private long used;
     private long spare;
     private int steps;
-    private Rules rules = Rules.FIRST;
+    private Rules rules = Rules.LEVEL_11;
 
     /** @param publishers how many bytes the processes take that have published */
     public StateMeter(LongSupplier publishers) {
@@ -80,18 +78,9 @@ public final class StateMeter {
         return new Memory(used + publishers.getAsLong() + nameBytes(), limit, spare);
     }
 
-    public Counting counting() {
-        return counting;
-    }
-
-    /** Sets how sizes are counted. The caller must count again what the state already has. */
-    public void count(Counting way) {
-        counting = way;
-    }
-
     /** Returns how many bytes are counted for the names in all stored vectors. */
     public long nameBytes() {
-        return counting.ifComplete(nameBytes);
+        return nameBytes;
     }
 
     /** Notes that one more vector is stored. */
@@ -211,12 +200,12 @@ public final class StateMeter {
 
     /** Returns whether a command that cannot be refused must do without so many more bytes. */
     public boolean withholds(long bytes) {
-        return rules.includes(Rules.SAVES_MEMORY) && memory().used() + bytes > limit;
+        return memory().used() + bytes > limit;
     }
 
     /** Returns whether entries must stop growing that would otherwise keep events out. */
     public boolean isScarce() {
-        return rules.includes(Rules.SAVES_MEMORY) && memory().percentDeniedToEvents() >= SCARCE;
+        return memory().percentDeniedToEvents() >= SCARCE;
     }
 
     /** Returns the refusal of a command that would add entries of this size; empty if there is enough memory. */

@@ -9,7 +9,6 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Member;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
@@ -69,11 +68,6 @@ final class AppliedState {
         var applied = envelope.applyTo(state, at);
         applied.changes().forEach(watches::onChange);
         return applied;
-    }
-
-    /** Applies the opening of a presidency, at the feature level in force. */
-    void opened(Slot at, Ballot ballot, int level) {
-        opened(state, at, ballot, level).forEach(watches::onChange);
     }
 
     /** Applies a president's wall-clock time. */
@@ -151,21 +145,15 @@ final class AppliedState {
         var slot = before.through().next();
         switch (decree) {
             case Decree.NoOp gap -> {} // does nothing
-            case Decree.Opened(var ballot) -> opened(state, slot, ballot, before.nextLevel());
+            case Decree.Opened opening -> {} // its event waits for the WallTime that follows
             case Decree.Reconfigured(var now) -> membersChanged(state, slot, before.latest(), now);
             case Decree.Payload payload -> {
-                int level = before.nextLevel();
-                WallTime.read(payload, level).ifPresent(time -> dated(state, slot, time));
-                return CommandEnvelope.read(payload, level)
+                WallTime.read(payload).ifPresent(time -> dated(state, slot, time));
+                return CommandEnvelope.read(payload, before.nextLevel())
                         .map(envelope -> envelope.applyTo(state, new Position(slot.number())));
             }
         }
         return Optional.empty();
-    }
-
-    /** At the newer levels, the event waits for the {@link WallTime} that follows. */
-    private static List<StateChange> opened(CoordinationState state, Slot at, Ballot ballot, int level) {
-        return level < FeatureLevel.DATED_CHANGES ? presidencyOpened(state, at, ballot) : List.of();
     }
 
     private static List<StateChange> dated(CoordinationState state, Slot at, WallTime time) {

@@ -40,10 +40,10 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
         return new CommandEnvelope(Math.max(inForce, needed(command)), id, at, command);
     }
 
+    /** Returns the level that a command needs: {@link FeatureLevel#FIRST} if every release can read it. */
     private static int needed(Command command) {
         return switch (command) {
-            case Command.WithSession opening -> FeatureLevel.SESSION_IN_REQUEST;
-            case Command.BreakLock breaking when breaking.token().isPresent() -> FeatureLevel.CONDITIONAL_BREAK;
+            case Command.WithSession opening -> Math.max(needed(opening.open()), needed(opening.command()));
             case Command.Forced forced -> needed(forced.command());
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());
@@ -57,31 +57,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
     }
 
     Rules rules() {
-        if (level >= FeatureLevel.LEVEL_12) {
-            return Rules.LEVEL_12;
-        }
-        if (level >= FeatureLevel.KEEPS_SHARED_CONTEXTS) {
-            return Rules.KEEPS_SHARED_CONTEXTS;
-        }
-        if (level >= FeatureLevel.LEAVES_USED_SESSIONS) {
-            return Rules.LEAVES_USED_SESSIONS;
-        }
-        if (level >= FeatureLevel.CALLER_SHARES) {
-            return Rules.CALLER_SHARES;
-        }
-        if (level >= FeatureLevel.FIXED_CONTEXTS) {
-            return Rules.FIXED_CONTEXTS;
-        }
-        if (level >= FeatureLevel.COUNTS_ALL) {
-            return Rules.COUNTS_ALL;
-        }
-        if (level >= FeatureLevel.SAVES_MEMORY) {
-            return Rules.SAVES_MEMORY;
-        }
-        if (level >= FeatureLevel.ROOM_FOR_ITSELF) {
-            return Rules.ROOM_FOR_ITSELF;
-        }
-        return level >= FeatureLevel.ROOM_FROM_ALL_TOPICS ? Rules.ROOM_FROM_ALL_TOPICS : Rules.FIRST;
+        return level >= FeatureLevel.LEVEL_12 ? Rules.LEVEL_12 : Rules.LEVEL_11;
     }
 
     Decree.Payload encode() {
@@ -215,7 +191,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
                     : 0;
         }
 
-        /** Returns it at this feature level or above. The rules of earlier levels let the state outgrow its limit. */
+        /** Returns it at this feature level or above. The sender must not choose earlier rules. */
         EncodedCommand atLeast(int level) {
             if (payload.bytes()[0] >= level) {
                 return this;

@@ -13,6 +13,7 @@ import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Effect.PresidentHeard;
 import dev.synod.paxos.Effect.Send;
 import dev.synod.paxos.Effect.SendEarly;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.Message.OfDisks;
 import dev.synod.paxos.NodeId;
@@ -105,6 +106,9 @@ final class ConsensusDriver {
             delivery.skipTo(metadata);
         });
         ports.journal().replay(right::restore);
+        if (paxos.isFounded()) {
+            FeatureLevel.refuseTooOld("the journal of node " + self, paxos.configuration());
+        }
         perform(right.begin(initial));
         perform(paxos.finishRestore());
         persistThenSpeak(true);

@@ -3,7 +3,6 @@ package dev.synod.node;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,9 +25,7 @@ final class DatedChanges {
     void datePresidency() {
         if (isDue()) {
             dated = consensus.presidency();
-            if (hasLevel()) {
-                consensus.propose(List.of(new WallTime(clock.wall(), dated).encode()));
-            }
+            consensus.propose(List.of(new WallTime(clock.wall(), dated).encode()));
         }
     }
 
@@ -40,12 +37,8 @@ final class DatedChanges {
     /** Proposes a configuration. One slot must be free; without a second, the change has the last command's time. */
     void propose(Configuration configuration) {
         var change = new Decree.Reconfigured(configuration);
-        consensus.propose(hasLevel() && consensus.freeSlots() > 1
+        consensus.propose(consensus.freeSlots() > 1
                 ? List.of(new WallTime(clock.wall(), Optional.empty()).encode(), change)
                 : List.of(change));
-    }
-
-    private boolean hasLevel() {
-        return consensus.configuration().level() >= FeatureLevel.DATED_CHANGES;
     }
 }

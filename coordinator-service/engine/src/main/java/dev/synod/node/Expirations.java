@@ -288,7 +288,7 @@ final class Expirations {
      * Whether a renewal must wait: the session's end is proposed and its outcome not known, or its age is recorded for
      * the next president.
      */
-    boolean mustWait(SessionId session) {
+    private boolean mustWait(SessionId session) {
         var run = running.get(new Expiring.OfSession(session));
         return counting && (recorded || (run != null && run.ending));
     }

@@ -12,7 +12,6 @@ import dev.synod.node.metrics.LoopTimings;
 import dev.synod.node.metrics.NodeCounters;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Message.Heartbeat;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -309,14 +308,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
                 state.reconfigured(slot, consensus.configuration(slot.before()), change.configuration());
                 maintenance.reconfigured();
             }
-            case Decree.Opened opening -> {
-                state.opened(slot, opening.ballot(), consensus.level(slot));
-                open(opening.ballot());
-            }
+            case Decree.Opened opening -> open(opening.ballot());
             case Decree.Payload payload -> {
                 SessionAges.read(payload).ifPresent(expirations::onAges);
                 int level = consensus.level(slot);
-                WallTime.read(payload, level).ifPresent(time -> state.dated(slot, time));
+                WallTime.read(payload).ifPresent(time -> state.dated(slot, time));
                 CommandEnvelope.read(payload, level)
                         .ifPresent(command -> apply(new Position(slot.number()), command));
                 CommandEnvelope.tooNew(payload, level).ifPresent(commands::notUpgraded);
@@ -401,10 +397,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
             return; // the opening of this presidency is not applied yet, so reads must wait
         }
         var applied = consensus.delivery().last();
-        // A node that lacks the level would answer postponed renewals too. But it cannot apply this slot.
-        boolean mayPostpone =
-                applied.isAbove(consensus.truncated()) && consensus.level(applied) >= FeatureLevel.POSTPONED_RENEWALS;
-        for (var confirmed : readPositions.take(session -> !mayPostpone && expirations.mustWait(session))) {
+        for (var confirmed : readPositions.take()) {
             var question = confirmed.ask().question();
             var postponed = expirations.renew(question.renewals(), now);
             // A session's expiry may have been chosen since the ballot was confirmed. Then the answer must include it.

@@ -105,7 +105,7 @@ final class PendingCommands {
     private long lastNumber;
     private long ownProposed;
     private long bytes;
-    private int level = FeatureLevel.FIRST;
+    private int level = FeatureLevel.OLDEST;
 
     /**
      * Creates an empty list.

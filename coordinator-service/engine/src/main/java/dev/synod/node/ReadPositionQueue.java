@@ -1,6 +1,5 @@
 package dev.synod.node;
 
-import dev.synod.coordination.name.SessionId;
 import dev.synod.node.PeerMessage.AskPosition;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -8,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Requests for a read position that wait on the president until a quorum has confirmed its ballot (Raft: ReadIndex).
@@ -70,18 +68,10 @@ final class ReadPositionQueue {
         }
     }
 
-    /**
-     * Removes and returns the requests that can be answered now.
-     *
-     * @param ending sessions whose expiry is proposed. Requests that renew them wait until the outcome is known
-     */
-    List<Confirmed> take(Predicate<SessionId> ending) {
-        var ready = new ArrayList<Confirmed>();
-        var later = new ArrayList<Confirmed>();
-        for (var one : confirmed) {
-            (one.ask().question().renewals().stream().anyMatch(ending) ? later : ready).add(one);
-        }
-        confirmed = later;
+    /** Removes and returns the requests that can be answered now. */
+    List<Confirmed> take() {
+        var ready = confirmed;
+        confirmed = new ArrayList<>();
         ready.forEach(one -> weight -= one.ask().weight());
         return ready;
     }

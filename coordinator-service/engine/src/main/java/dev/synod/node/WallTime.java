@@ -4,7 +4,6 @@ import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -31,9 +30,9 @@ record WallTime(Instant at, Optional<Ballot> opened) {
         return new Decree.Payload(out.bytes());
     }
 
-    /** Reads a chosen payload; empty if it is something else, or if the feature level in force lacks it. */
-    static Optional<WallTime> read(Decree.Payload payload, int inForce) {
-        if (payload.size() == 0 || payload.bytes()[0] != KIND || inForce < FeatureLevel.DATED_CHANGES) {
+    /** Reads a chosen payload; empty if it is something else. */
+    static Optional<WallTime> read(Decree.Payload payload) {
+        if (payload.size() == 0 || payload.bytes()[0] != KIND) {
             return Optional.empty();
         }
         try {

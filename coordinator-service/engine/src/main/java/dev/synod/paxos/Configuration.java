@@ -34,7 +34,7 @@ public record Configuration(int level, SortedMap<NodeId, Member> members, Sorted
     public static Configuration founding(SortedMap<NodeId, String> addresses) {
         var members = new TreeMap<NodeId, Member>();
         addresses.forEach((node, address) -> members.put(node, Member.voter(address)));
-        return new Configuration(FeatureLevel.FIRST, members, new TreeSet<>());
+        return new Configuration(FeatureLevel.OLDEST, members, new TreeSet<>());
     }
 
     public VoterSet voters() {

@@ -26,7 +26,7 @@ public final class DecreeReader {
     /** Whether a release that supports all levels could read the decree. */
     public static boolean isReadable(Decree.Payload payload) {
         return recordsAges(payload)
-                || WallTime.read(payload, Integer.MAX_VALUE).isPresent()
+                || WallTime.read(payload).isPresent()
                 || read(payload, Integer.MAX_VALUE).isPresent();
     }
 

@@ -1,31 +1,28 @@
 package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
-import dev.synod.coordination.name.FencingToken;
-import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
-import dev.synod.coordination.name.Position;
-import dev.synod.coordination.name.ProcessName;
-import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.CommandEnvelope.EncodedCommand;
 import dev.synod.node.PeerMessage.RequestId;
 import dev.synod.node.metrics.NodeCounters;
+import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.paxos.SnapshotMetadata;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
@@ -36,10 +33,6 @@ class UpgradeTest {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final Command HARMLESS = new Command.BreakLock(new LockName("ledger"));
-    private static final Command OPENING = new Command.WithSession(
-            new Command.OpenSession(new ProcessName("p"), WITHIN, Map.of(), Optional.of("key")),
-            new Command.ClaimRun(
-                    new JobName("bill"), Instant.EPOCH, new SessionId(new ProcessName("p"), Position.ZERO), "r", 1));
     private static final int OLD = FeatureLevel.NEWEST;
     private static final int NEW = OLD + 1;
 
@@ -167,6 +160,26 @@ class UpgradeTest {
         });
     }
 
+    @Test
+    void aJournalOfALevelThatNoReleaseHadIsRefusedWithTheSteps() {
+        var addresses = Founders.addresses(List.of(new NodeId(1)));
+        var old = new Configuration(10, Configuration.founding(addresses).members(), new TreeSet<>());
+        var contents = new SnapshotContents(SnapshotMetadata.of(old), new CoordinationState()).raised(new Slot(5), old);
+        var journal = new ReplayableJournal();
+        journal.storeSnapshot(new Snapshot(contents.through(), SnapshotCodec.encode(contents)));
+        journal.compactTo(contents.through(), List.of());
+        var settings = NodeSettings.founding(
+                new NodeId(1),
+                addresses,
+                new NodeSettings.Pace(Duration.ofMillis(50), Duration.ofMillis(400)),
+                NodeSettings.Limits.STANDARD);
+        var ports = new NodePorts(journal, (to, message) -> {}, new HandClock(() -> 0), bound -> 0, Runnable::run);
+
+        assertThatThrownBy(() -> new Node(settings, ports))
+                .hasMessageContainingAll("feature level 10", "0.1.0", "synod upgrade --finish", "synod restore")
+                .hasMessageNotContaining("damaged");
+    }
+
     /** The state's first byte is its version. */
     private static byte[] withUnknownState(byte[] snapshot, SnapshotContents whole) {
         int length = whole.state().write().length;
@@ -196,20 +209,9 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11))
+        assertThat(List.of(1, 10, 11, 12))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
-                .containsExactly(
-                        Rules.FIRST,
-                        Rules.FIRST,
-                        Rules.ROOM_FROM_ALL_TOPICS,
-                        Rules.ROOM_FOR_ITSELF,
-                        Rules.SAVES_MEMORY,
-                        Rules.COUNTS_ALL,
-                        Rules.FIXED_CONTEXTS,
-                        Rules.CALLER_SHARES,
-                        Rules.CALLER_SHARES,
-                        Rules.LEAVES_USED_SESSIONS,
-                        Rules.KEEPS_SHARED_CONTEXTS);
+                .containsExactly(Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_12);
     }
 
     @Test
@@ -235,49 +237,6 @@ class UpgradeTest {
         pending.submit(HARMLESS, Instant.EPOCH, Long.MAX_VALUE, answer);
         pending.notUpgraded(new RequestId(new NodeId(2), 7, 1));
         assertThat(answer.join()).isEqualTo(new Answer.NotUpgraded<>());
-    }
-
-    /** The first release cannot read the command. */
-    @Test
-    void aRequestOpensItsSessionOnlyWhenAllVotersCanReadThat() {
-        var first = foundedAt(FeatureLevel.SESSION_IN_REQUEST - 1);
-
-        assertThat(first.wait(first.node(3).submit(OPENING, WITHIN))).isEqualTo(new Answer.NotUpgraded<>());
-        assertThat(table.wait(table.node(3).submit(OPENING, WITHIN)))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.value())
-                        .isInstanceOf(Outcome.RunFound.class));
-    }
-
-    @Test
-    void aBreakNamesItsHolderOnlyWhenAllVotersCanReadThat() {
-        var before = foundedAt(FeatureLevel.CONDITIONAL_BREAK - 1);
-        var breaking = new Command.BreakLock(new LockName("ledger"), Optional.of(new FencingToken(7)));
-        var forced = new Command.Forced("anna", Optional.empty(), breaking);
-
-        assertThat(before.wait(before.node(3).submit(forced, WITHIN))).isEqualTo(new Answer.NotUpgraded<>());
-        assertThat(before.wait(before.node(3).submit(new Command.BreakLock(breaking.lock()), WITHIN)))
-                .isInstanceOf(Answer.Done.class);
-        assertThat(table.wait(table.node(3).submit(forced, WITHIN))).isInstanceOf(Answer.Done.class);
-    }
-
-    private static Table foundedAt(int level) {
-        var old = new Table(3, 1);
-        old.loseDisk(new NodeId(1));
-        old.install(new NodeId(2), level);
-        List.of(1, 2, 3).forEach(node -> old.start(new NodeId(node)));
-        old.advance(Duration.ofSeconds(2));
-        return old;
-    }
-
-    @Test
-    void aCommandOfALaterLevelThanItSaysIsIgnoredAsByTheReleaseBefore() {
-        byte[] lies = CommandEnvelope.of(OLD, new RequestId(new NodeId(2), 7, 1), Instant.EPOCH, OPENING)
-                .encode()
-                .bytes();
-        lies[0] = FeatureLevel.SESSION_IN_REQUEST - 1;
-
-        assertThat(CommandEnvelope.read(new Decree.Payload(lies), OLD)).isEmpty();
-        assertThat(EncodedCommand.read(new Decree.Payload(lies))).isEmpty();
     }
 
     /** So the sender learns why, whichever release presides. */

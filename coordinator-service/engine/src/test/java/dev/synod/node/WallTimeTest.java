@@ -9,7 +9,6 @@ import dev.synod.node.CommandEnvelope.EncodedCommand;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.SnapshotMetadata;
@@ -26,9 +25,9 @@ class WallTimeTest {
     private static final Instant AT = Instant.ofEpochSecond(256, 3);
     private static final Decree.Payload TIME = new WallTime(AT, Optional.of(BALLOT)).encode();
 
-    private static List<StampedEvent> events(int level) {
+    private static List<StampedEvent> events() {
         var state = new CoordinationState();
-        var before = SnapshotMetadata.of(Configuration.founding(Founders.addresses(3)).raisedTo(level));
+        var before = SnapshotMetadata.of(Configuration.founding(Founders.addresses(3)));
         for (Decree decree : List.of(new Decree.Opened(BALLOT), TIME)) {
             AppliedState.apply(state, before, decree);
             before = before.with(decree, 10);
@@ -37,11 +36,8 @@ class WallTimeTest {
     }
 
     @Test
-    void aPresidencyHasOneEventAtEachLevel() {
-        assertThat(events(FeatureLevel.DATED_CHANGES)).extracting(StampedEvent::publishedAt).containsExactly(AT);
-        assertThat(events(FeatureLevel.DATED_CHANGES - 1))
-                .extracting(StampedEvent::publishedAt)
-                .containsExactly(Instant.EPOCH);
+    void aPresidencyHasOneEventWithItsTime() {
+        assertThat(events()).extracting(StampedEvent::publishedAt).containsExactly(AT);
     }
 
     @Test
@@ -53,7 +49,7 @@ class WallTimeTest {
     void aDamagedOneChangesNothing() {
         for (int length = 0; length < TIME.size() + 2; length++) {
             var damaged = new Decree.Payload(Arrays.copyOf(TIME.bytes(), length));
-            assertThat(WallTime.read(damaged, FeatureLevel.NEWEST).isPresent()).isEqualTo(length == TIME.size());
+            assertThat(WallTime.read(damaged).isPresent()).isEqualTo(length == TIME.size());
         }
     }
 

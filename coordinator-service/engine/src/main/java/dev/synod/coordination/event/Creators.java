@@ -1,7 +1,6 @@
 package dev.synod.coordination.event;
 
 import dev.synod.coordination.Counting;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
@@ -38,11 +37,9 @@ public final class Creators {
         this.meter = meter;
     }
 
-    /** Notes who has created an entry, if the caller is known and the current rules have shares. */
+    /** Notes who has created an entry, if the caller is known. */
     public void created(String name, Optional<String> caller) {
-        if (meter.rules().includes(Rules.CALLER_SHARES)) {
-            caller.ifPresent(known -> put(name, known));
-        }
+        caller.ifPresent(known -> put(name, known));
     }
 
     private void put(String name, String caller) {
@@ -60,7 +57,7 @@ public final class Creators {
     }
 
     private static long size(String caller) {
-        return ENTRY + Counting.COMPLETE.sizeOf(caller);
+        return ENTRY + Counting.sizeOf(caller);
     }
 
     /** Returns the caller that created an entry; empty if that is not known. */

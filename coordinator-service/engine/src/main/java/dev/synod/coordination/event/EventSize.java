@@ -22,7 +22,7 @@ import java.util.List;
  * snapshot gets a copy for each. The name of its lock, election or job is counted as its key. The meter counts the
  * names in its vectors.
  */
-public record EventSize(Counting counting) {
+public final class EventSize {
 
     /** No event takes less. */
     static final int FRAME = 330;
@@ -32,32 +32,33 @@ public record EventSize(Counting counting) {
     private static final int CAUSE = 90;
     private static final int ARRAY = 40;
 
+    private EventSize() {}
+
     /** Returns how many bytes an answer keeps with these events, once their topic has deleted them. */
     public static long ofAll(Iterable<StampedEvent> events) {
-        var size = new EventSize(Counting.COMPLETE);
         long bytes = 0;
         for (var event : events) {
-            bytes += size.of(event);
+            bytes += of(event);
         }
         return bytes;
     }
 
-    long of(StampedEvent event) {
+    static long of(StampedEvent event) {
         return FRAME
-                + counting.sizeOf(event.type())
-                + counting.sizeOf(event.key())
+                + Counting.sizeOf(event.type())
+                + Counting.sizeOf(event.key())
                 + (long) COMPONENT * event.stamp().vector().size()
                 + ofCauses(event.causes())
                 + of(event.content());
     }
 
     /** Returns the size of the events that drafts become if their publisher knows so many processes. */
-    long of(List<EventDraft> drafts, int components) {
+    static long of(List<EventDraft> drafts, int components) {
         long bytes = 0;
         for (EventDraft draft : drafts) {
             bytes += FRAME
-                    + counting.sizeOf(draft.type())
-                    + counting.sizeOf(draft.key())
+                    + Counting.sizeOf(draft.type())
+                    + Counting.sizeOf(draft.key())
                     + (long) COMPONENT * components
                     + ofCauses(draft.causes())
                     + of(draft.data());
@@ -75,51 +76,48 @@ public record EventSize(Counting counting) {
         };
     }
 
-    private long ofCauses(List<EventId> causes) {
+    private static long ofCauses(List<EventId> causes) {
         long bytes = 0;
         for (EventId cause : causes) {
-            bytes += CAUSE + counting.ifComplete(cause.process().length());
+            bytes += CAUSE + cause.process().length();
         }
         return bytes;
     }
 
-    private long of(EventContent content) {
+    private static long of(EventContent content) {
         return switch (content) {
             case EventContent.Json(byte[] bytes) -> ARRAY + bytes.length;
-            case EventContent.OfSession(var session) ->
-                VIEW + counting.ifComplete(of(session.id()) + counting.sizeOf(session.metadata()));
+            case EventContent.OfSession(var session) -> VIEW + of(session.id()) + Counting.sizeOf(session.metadata());
             case EventContent.OfHold(var hold) -> VIEW + of(hold);
             case EventContent.OfCandidate(var candidate) -> VIEW + of(candidate);
             case EventContent.OfRun(var run) -> VIEW + of(run);
             case EventContent.OfJob job -> VIEW;
-            case EventContent.OfMember(int id, String address, var votes) -> VIEW + counting.sizeOf(address);
+            case EventContent.OfMember(int id, String address, var votes) -> VIEW + Counting.sizeOf(address);
             case EventContent.OfFormerMember member -> VIEW;
             case EventContent.OfPresident president -> VIEW;
-            case EventContent.OfAdminRequest request -> VIEW + counting.sizeOf(request.address());
+            case EventContent.OfAdminRequest request -> VIEW + Counting.sizeOf(request.address());
             case EventContent.OfDelay delay -> VIEW;
             case EventContent.Forced(var by, var reason, var forced) ->
-                VIEW + counting.sizeOf(by) + counting.sizeOf(reason) + of(forced);
+                VIEW + Counting.sizeOf(by) + Counting.sizeOf(reason) + of(forced);
         };
     }
 
-    private long of(HoldView hold) {
-        return of(hold.context()) + counting.ifComplete(sizeOfName(hold.hold().text()) + of(hold.session()));
+    private static long of(HoldView hold) {
+        return of(hold.context()) + sizeOfName(hold.hold().text()) + of(hold.session());
     }
 
-    private long of(CandidateView candidate) {
+    private static long of(CandidateView candidate) {
         long names = sizeOfName(candidate.candidate().text()) + of(candidate.session());
-        return of(candidate.context()) + counting.ifComplete(names + counting.sizeOf(candidate.value()));
+        return of(candidate.context()) + names + Counting.sizeOf(candidate.value());
     }
 
-    private long of(RunView run) {
-        long detail = run.state() instanceof RunView.State.Finished finished ? counting.sizeOf(finished.detail()) : 0;
-        return detail + counting.ifComplete(counting.sizeOf(run.runner()) + of(run.session()));
+    private static long of(RunView run) {
+        long detail = run.state() instanceof RunView.State.Finished finished ? Counting.sizeOf(finished.detail()) : 0;
+        return detail + Counting.sizeOf(run.runner()) + of(run.session());
     }
 
-    private long of(CausalContext context) {
-        return counting == Counting.COMPLETE && !context.isEmpty()
-                ? StateMeter.sizeOf(context)
-                : (long) COMPONENT * context.vector().size();
+    private static long of(CausalContext context) {
+        return context.isEmpty() ? 0 : StateMeter.sizeOf(context);
     }
 
     private static long of(SessionId session) {

@@ -59,18 +59,7 @@ final class TopicEntry {
 
     /** Returns about how many bytes it takes with its events. This visits every event. */
     long countBytes() {
-        return size(name) + events.stream().mapToLong(this::sizeOf).sum();
-    }
-
-    private long sizeOf(StampedEvent event) {
-        return new EventSize(meter.counting()).of(event);
-    }
-
-    /** Measures its events again, because the meter counts in another way now. */
-    void recount() {
-        EventWindow before = events;
-        events = new EventWindow();
-        before.forEach(event -> events.append(event, sizeOf(event)));
+        return size(name) + events.stream().mapToLong(EventSize::of).sum();
     }
 
     /** Each of the cluster's own topics has a small share of the memory, because its events are never refused. */
@@ -93,7 +82,7 @@ final class TopicEntry {
         StateInvariant.SEQUENCE_GAPLESS.check(
                 event.sequence() == last + 1, () -> event.id() + " as " + event.sequence() + " of " + name + " after "
                         + last);
-        events.append(event, sizeOf(event));
+        events.append(event, EventSize.of(event));
         last = event.sequence();
     }
 

@@ -6,7 +6,6 @@ import dev.synod.api.clock.Relation;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.TopicView;
@@ -35,8 +34,8 @@ import java.util.TreeMap;
  */
 public final class TopicTable {
 
-    /** How often one decree looks for the oldest event by {@link Rules#FIRST}, to make room for new ones. */
-    private static final int MOST_LOOKS = 16;
+    /** To make room, a topic gives up one of so many parts of its events before the oldest event is sought again. */
+    private static final int PARTS = 16;
 
     /** How many more events a decree may trim for large ones: enough for the largest request of the API. */
     private static final int TRIMMED_FOR_ROOM = 5_000;
@@ -239,15 +238,15 @@ public final class TopicTable {
      *
      * @param components how many processes the publisher knows
      */
-    public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components, Rules rules) {
-        long bytes = new EventSize(meter.counting()).of(drafts, components + 1);
+    public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components) {
+        long bytes = EventSize.of(drafts, components + 1);
         bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
         if (!meter.isFullForEvents(bytes)) {
             return Optional.empty();
         }
         long before = meter.memory().used();
-        mayTrim += rules == Rules.FIRST ? 0 : (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
-        trimOldest(bytes, rules == Rules.FIRST ? MOST_LOOKS : mayTrim);
+        mayTrim += (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
+        trimOldest(bytes);
         TopicEntry entry = topics.get(topic.text());
         if (entry != null && meter.isFullForEvents(bytes)) {
             long unarchived = archived.isPresent() ? entry.unarchivedBytes() : 0;
@@ -258,24 +257,24 @@ public final class TopicTable {
                 takeFirst(entry);
             }
         }
-        boolean hasFreedEnough = rules.includes(Rules.ROOM_FOR_ITSELF) && before - meter.memory().used() >= bytes;
+        boolean hasFreedEnough = before - meter.memory().used() >= bytes;
         return hasFreedEnough ? Optional.empty() : meter.refusalOfEvents(bytes);
     }
 
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */
-    private void trimOldest(long bytes, int looks) {
+    private void trimOldest(long bytes) {
         boolean hasArchive = archived.isPresent();
-        long publishers = meter.rules().includes(Rules.ROOM_FROM_PUBLISHERS) ? processes.bytesOfEnded() : 0;
-        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes() - publishers)) {
+        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes() - processes.bytesOfEnded())) {
             return; // other things take the memory, even if the old events keep all the names and ended publishers
         }
+        int looks = mayTrim;
         for (int look = 0; look < looks && mayTrim > 0 && meter.isFullForEvents(bytes); look++) {
             meter.work(1);
             var oldest = spare.oldest(hasArchive);
             if (oldest.isEmpty()) {
                 return;
             }
-            int most = Math.min(mayTrim, 1 + oldest.get().events().size() / MOST_LOOKS);
+            int most = Math.min(mayTrim, 1 + oldest.get().events().size() / PARTS);
             for (int i = 0; i < most && meter.isFullForEvents(bytes) && oldest.get().spareBytes(hasArchive) > 0; i++) {
                 mayTrim--;
                 meter.work(1);
@@ -295,17 +294,6 @@ public final class TopicTable {
     public void keep(Window kept) {
         window = kept;
         trimAll();
-    }
-
-    /** Measures all events again, and trims at once: until the state takes at most {@code allowed} bytes, if it can. */
-    public void recount(long allowed) {
-        topics.values().forEach(TopicEntry::recount);
-        mayTrim = Integer.MAX_VALUE;
-        archived(archived);
-        while (meter.memory().used() > allowed && spare.oldest(archived.isPresent()).isPresent()) {
-            takeFirst(spare.oldest(archived.isPresent()).orElseThrow());
-        }
-        mayTrim = TRIMMED_AT_ONCE;
     }
 
     private void trimAll() {

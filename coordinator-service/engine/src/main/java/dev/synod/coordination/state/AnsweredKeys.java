@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.coordination.Counting;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
@@ -47,7 +48,7 @@ final class AnsweredKeys {
     /** A result keeps the name of its topic after the topic is deleted. */
     private long size(String key, Answered answered) {
         long topic = StateMeter.sizeOfName(answered.topic().text());
-        return KEY + meter.counting().sizeOf(key) + meter.counting().ifComplete(topic);
+        return KEY + Counting.sizeOf(key) + topic;
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.synod.coordination.state;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
-import dev.synod.coordination.Counting;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
@@ -67,6 +66,8 @@ public final class CoordinationState {
     private Position applied = Position.ZERO;
     /** The wall-clock time of the last decree that had one. */
     private Instant wall = Instant.ofEpochSecond(0);
+    /** Release 0.1.0 writes this in the version, and its nodes compare their digests with those of this one. */
+    private boolean hasHadCommand;
 
     public CoordinationState() {
         this(Quotas.STANDARD);
@@ -103,7 +104,7 @@ public final class CoordinationState {
         wall = at;
         Transition transition = begin(position);
         sessions.meter().follow(rules);
-        new Recount(sessions, locks, elections, runs, publishing).runIfDue();
+        hasHadCommand = true;
         remnants.makeRoom(at);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
@@ -464,7 +465,7 @@ public final class CoordinationState {
 
     /** As {@link #write}, into {@code out}, which it returns. */
     public Writer writeTo(Writer out) {
-        out.tag(codec.version());
+        out.tag(codec.version(hasHadCommand));
         quotas.write(out.number(applied.number()).number(memory().limit()));
         codec.write(out, wall);
         return out;
@@ -478,13 +479,12 @@ public final class CoordinationState {
      */
     public static CoordinationState read(ByteBuffer bytes) {
         var in = Reader.ofState(bytes);
-        int version = in.tag();
-        Counting counting = TablesCodec.counting(version);
+        int version = TablesCodec.readVersion(in);
         Position applied = Parts.position(in);
         long limit = new Command.SetMemoryLimit(in.number()).bytes(); // checks it
         var state = new CoordinationState(Quotas.read(in));
         state.sessions.meter().limit(limit);
-        state.sessions.meter().count(counting);
+        state.hasHadCommand = version != TablesCodec.BEFORE_COMMANDS;
         state.applied = applied;
         state.wall = state.codec.read(in, version);
         in.end();

@@ -91,11 +91,11 @@ final class ElectionTable {
     }
 
     private long size(EnterElection asked) {
-        return EntrySizes.candidate(asked.candidate(), asked.value(), sessions.meter().counting());
+        return EntrySizes.candidate(asked.candidate(), asked.value());
     }
 
     long size(CandidateEntry candidate) {
-        return EntrySizes.candidate(candidate.key().candidate(), candidate.value(), sessions.meter().counting());
+        return EntrySizes.candidate(candidate.key().candidate(), candidate.value());
     }
 
     private Supplier<Outcome> create(EnterElection asked, CandidateKey key, Transition transition) {

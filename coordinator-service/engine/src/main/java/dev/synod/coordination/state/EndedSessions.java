@@ -45,7 +45,7 @@ final class EndedSessions {
 
     private void remember(SessionId session, End end) {
         ends.put(session, end);
-        meter.grow(EntrySizes.ended(session, end.purpose(), meter.counting()));
+        meter.grow(EntrySizes.ended(session, end.purpose()));
         if (end.purpose() instanceof SessionPurpose.OfHold(var hold)) {
             ofHolds.put(hold, end.position());
         } else if (end.purpose() instanceof SessionPurpose.OfManyHold(var hold)) {
@@ -63,7 +63,7 @@ final class EndedSessions {
         }
         End oldest = ends.remove(session);
         if (oldest != null) {
-            meter.shrink(EntrySizes.ended(session, oldest.purpose(), meter.counting()));
+            meter.shrink(EntrySizes.ended(session, oldest.purpose()));
             // Keeps the entry if a later session of a hold with the same name has ended since.
             if (oldest.purpose() instanceof SessionPurpose.OfHold(var hold)) {
                 ofHolds.remove(hold, oldest.position());
@@ -94,7 +94,7 @@ final class EndedSessions {
     long bytes() {
         long bytes = 0;
         for (var end : ends.entrySet()) {
-            bytes += EntrySizes.ended(end.getKey(), end.getValue().purpose(), meter.counting());
+            bytes += EntrySizes.ended(end.getKey(), end.getValue().purpose());
         }
         return bytes;
     }

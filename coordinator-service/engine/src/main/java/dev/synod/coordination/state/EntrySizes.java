@@ -40,17 +40,17 @@ final class EntrySizes {
 
     private EntrySizes() {}
 
-    static long session(ProcessName process, Opening opening, Counting counting) {
+    static long session(ProcessName process, Opening opening) {
         return SESSION
                 + 2 * sizeOfName(process.text())
-                + counting.sizeOf(opening.metadata())
-                + purpose(opening.purpose(), counting)
-                + counting.sizeOf(opening.caller());
+                + Counting.sizeOf(opening.metadata())
+                + purpose(opening.purpose())
+                + Counting.sizeOf(opening.caller());
     }
 
-    private static long purpose(SessionPurpose purpose, Counting counting) {
+    private static long purpose(SessionPurpose purpose) {
         return switch (purpose) {
-            case SessionPurpose.OfClient(var key) -> key.map(text -> KEY + counting.sizeOf(text)).orElse(0L);
+            case SessionPurpose.OfClient(var key) -> key.map(text -> KEY + Counting.sizeOf(text)).orElse(0L);
             case SessionPurpose.OfHold of -> PURPOSE;
             case SessionPurpose.OfCandidate of -> PURPOSE;
             case SessionPurpose.OfManyHold of -> PURPOSE;
@@ -70,8 +70,8 @@ final class EntrySizes {
         return SEVERAL + NAME + sizeOfName(hold.text()) + (long) PART * locks;
     }
 
-    static long candidate(CandidateName candidate, String value, Counting counting) {
-        return CANDIDATE + NAME + sizeOfName(candidate.text()) + counting.sizeOf(value);
+    static long candidate(CandidateName candidate, String value) {
+        return CANDIDATE + NAME + sizeOfName(candidate.text()) + Counting.sizeOf(value);
     }
 
     static long election(ElectionName election) {
@@ -83,30 +83,30 @@ final class EntrySizes {
         return IDLE + sizeOfName(election.text());
     }
 
-    static long run(RunView run, Counting counting) {
-        long detail = run.state() instanceof RunView.State.Finished finished ? counting.sizeOf(finished.detail()) : 0;
-        return claim(run.runner(), run.session(), counting) + detail;
+    static long run(RunView run) {
+        long detail = run.state() instanceof RunView.State.Finished finished ? Counting.sizeOf(finished.detail()) : 0;
+        return claim(run.runner(), run.session()) + detail;
     }
 
     /** Returns the size of a run without a detail. It keeps the name of its process after the session has ended. */
-    static long claim(String runner, SessionId session, Counting counting) {
-        return RUN + counting.sizeOf(runner) + counting.ifComplete(sizeOfName(session.process().text()));
+    static long claim(String runner, SessionId session) {
+        return RUN + Counting.sizeOf(runner) + sizeOfName(session.process().text());
     }
 
     static long job(JobName job) {
         return JOB + sizeOfName(job.text());
     }
 
-    static long pause(PauseView pause, Counting counting) {
+    static long pause(PauseView pause) {
         return PAUSE
                 + sizeOfName(pause.job().text())
-                + counting.sizeOf(pause.reason())
-                + counting.sizeOf(pause.by());
+                + Counting.sizeOf(pause.reason())
+                + Counting.sizeOf(pause.by());
     }
 
-    static long ended(SessionId session, SessionPurpose purpose, Counting counting) {
+    static long ended(SessionId session, SessionPurpose purpose) {
         return ENDED + sizeOfName(session.process().text()) + switch (purpose) {
-            case SessionPurpose.OfClient(var key) -> counting.sizeOf(key);
+            case SessionPurpose.OfClient(var key) -> Counting.sizeOf(key);
             case SessionPurpose.OfHold(var key) ->
                 PURPOSE + sizeOfName(key.lock().text()) + sizeOfName(key.hold().text());
             case SessionPurpose.OfCandidate(var key) ->

@@ -175,8 +175,7 @@ final class EventPublisher {
             heard.add(told);
             known = known.union(processes.live(told));
         }
-        Optional<Outcome> refusal =
-                topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size(), sessions.meter().rules());
+        Optional<Outcome> refusal = topics.makeRoom(asked.topic(), asked.drafts(), known.vector().size());
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -2,7 +2,6 @@ package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.LockMode;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
@@ -24,7 +23,7 @@ final class HolderContexts {
     }
 
     void granted(LockEntry lock, HoldEntry entry) {
-        if (shares(entry) && meter.rules().includes(Rules.FIXED_CONTEXTS)) {
+        if (shares(entry)) {
             keep(lock, entry, lock.left());
         }
     }
@@ -41,7 +40,7 @@ final class HolderContexts {
         });
     }
 
-    /** Whether no holder has a context of its own. Then nothing is written, as before {@link Rules#FIXED_CONTEXTS}. */
+    /** Whether no holder has a context of its own. Then nothing is written. */
     boolean isEmpty() {
         return count == 0;
     }

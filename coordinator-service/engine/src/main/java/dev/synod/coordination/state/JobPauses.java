@@ -41,7 +41,7 @@ final class JobPauses {
         if (before.filter(same -> isSame(same, pause)).isPresent()) {
             return new Outcome.JobPaused(before.get());
         }
-        Optional<Outcome> full = meter.refusal(EntrySizes.pause(pause, meter.counting()));
+        Optional<Outcome> full = meter.refusal(EntrySizes.pause(pause));
         if (full.isPresent()) {
             return full.get();
         }
@@ -69,12 +69,12 @@ final class JobPauses {
 
     private void put(PauseView pause) {
         byName.put(pause.job().text(), pause);
-        meter.grow(EntrySizes.pause(pause, meter.counting()));
+        meter.grow(EntrySizes.pause(pause));
     }
 
     private void remove(PauseView pause) {
         byName.remove(pause.job().text());
-        meter.shrink(EntrySizes.pause(pause, meter.counting()));
+        meter.shrink(EntrySizes.pause(pause));
     }
 
     NavigableMap<String, PauseView> all() {
@@ -83,7 +83,7 @@ final class JobPauses {
 
     /** Returns about how many bytes they take. */
     long bytes() {
-        return byName.values().stream().mapToLong(pause -> EntrySizes.pause(pause, meter.counting())).sum();
+        return byName.values().stream().mapToLong(EntrySizes::pause).sum();
     }
 
     void check(Position applied) {

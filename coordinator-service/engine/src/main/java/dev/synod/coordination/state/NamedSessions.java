@@ -3,7 +3,6 @@ package dev.synod.coordination.state;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
@@ -83,8 +82,8 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
     }
 
     /** A session that has released a hold may be known to its client, from another request with the same key. */
-    private boolean wasUsed(SessionEntry session) {
-        return session.usedUp().size() > 0 && sessions.meter().rules().includes(Rules.LEAVES_USED_SESSIONS);
+    private static boolean wasUsed(SessionEntry session) {
+        return session.usedUp().size() > 0;
     }
 
     /** Returns the same command for this session. */

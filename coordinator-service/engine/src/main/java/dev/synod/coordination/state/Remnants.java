@@ -1,6 +1,5 @@
 package dev.synod.coordination.state;
 
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateMeter;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,7 +26,7 @@ record Remnants(StateMeter meter, LockTable locks, ElectionTable elections, RunT
 
     /** Call this before each command. If memory is short, forgets some of the kind that has the most. */
     void makeRoom(Instant now) {
-        if (!meter.rules().includes(Rules.SAVES_MEMORY) || meter.memory().percentDeniedToEvents() < SHORT) {
+        if (meter.memory().percentDeniedToEvents() < SHORT) {
             return;
         }
         int left = AT_ONCE;

@@ -7,6 +7,7 @@ import dev.synod.coordination.Command.FinishRun;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.PauseJob;
 import dev.synod.coordination.Command.ResumeJob;
+import dev.synod.coordination.Counting;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PauseView;
@@ -141,7 +142,7 @@ final class RunTable {
 
     private Optional<Outcome> bound(ClaimRun asked) {
         int claims = claims(asked.session());
-        long more = EntrySizes.claim(asked.runner(), asked.session(), sessions.meter().counting())
+        long more = EntrySizes.claim(asked.runner(), asked.session())
                 + EntrySizes.job(asked.job());
         return sessions.ownedReached(new Owner.InSession(asked.session()), session -> claims + 1, "claimed runs")
                 .or(() -> sessions.meter().refusal(more));
@@ -250,12 +251,7 @@ final class RunTable {
     }
 
     long size(RunView run) {
-        return EntrySizes.run(run, sessions.meter().counting());
-    }
-
-    /** Measures the runs again, because the meter counts in another way now. */
-    void recount() {
-        grow(jobs.values().stream().flatMap(job -> job.all().stream()).mapToLong(this::size).sum() - bytes);
+        return EntrySizes.run(run);
     }
 
     private void grow(long more) {
@@ -295,7 +291,7 @@ final class RunTable {
                         : new Outcome.AlreadyClaimed(Optional.of(run));
             case RunView.State.Claimed claim -> {
                 unclaim(run);
-                var detail = sessions.meter().withholds(sessions.meter().counting().sizeOf(asked.detail()))
+                var detail = sessions.meter().withholds(Counting.sizeOf(asked.detail()))
                         ? Optional.<String>empty()
                         : asked.detail();
                 RunView finished = put(run, new RunView.State.Finished(

@@ -116,7 +116,7 @@ final class SessionEntry {
 
     /** Returns about how many bytes it takes, without its holds, candidacies and causal clock. */
     long size() {
-        return EntrySizes.session(id.process(), new Opening(ttl, metadata, purpose, caller), meter.counting())
+        return EntrySizes.session(id.process(), new Opening(ttl, metadata, purpose, caller))
                 + releasedHolds.bytes()
                 + keys.bytes();
     }

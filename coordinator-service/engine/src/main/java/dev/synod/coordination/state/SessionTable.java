@@ -4,7 +4,6 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command.OpenSession;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Reader;
@@ -81,7 +80,7 @@ final class SessionTable {
         }
         var purpose = new SessionPurpose.OfClient(asked.key());
         var opening = new SessionEntry.Opening(asked.ttl(), asked.metadata(), purpose, transition.caller());
-        Optional<Outcome> refusal = meter.refusal(EntrySizes.session(asked.process(), opening, meter.counting()));
+        Optional<Outcome> refusal = meter.refusal(EntrySizes.session(asked.process(), opening));
         if (refusal.isPresent()) {
             return refusal::get;
         }
@@ -127,7 +126,7 @@ final class SessionTable {
         return meter.refusal(bytes + switch (owner) {
             case Owner.InSession in -> 0;
             case Owner.OwnSession(var process, var ttl) -> EntrySizes.session(
-                    process, new SessionEntry.Opening(ttl, Map.of(), ANONYMOUS, Optional.empty()), meter.counting());
+                    process, new SessionEntry.Opening(ttl, Map.of(), ANONYMOUS, Optional.empty()));
         });
     }
 
@@ -183,8 +182,7 @@ final class SessionTable {
 
     /** Leaves out retired processes, unless memory is full: many entries may share the context, but not its copies. */
     private CausalContext trimmed(CausalContext stored) {
-        boolean mustShare = meter.rules().includes(Rules.KEEPS_SHARED_CONTEXTS) && meter.withholds(0);
-        return mustShare ? stored : processes.live(stored);
+        return meter.withholds(0) ? stored : processes.live(stored);
     }
 
     /** A context can be several times as large as its session or lock. A floor is small, and keeps the order. */

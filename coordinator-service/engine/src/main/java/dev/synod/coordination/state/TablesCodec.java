@@ -1,6 +1,5 @@
 package dev.synod.coordination.state;
 
-import dev.synod.coordination.Counting;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.Creators;
@@ -10,18 +9,27 @@ import java.time.Instant;
 record TablesCodec(
         SessionTable sessions, LockTable locks, ElectionTable elections, RunTable runs, EventPublisher publishing) {
 
-    /** The version of a state that ends with {@link HolderContexts}. {@link Counting} has the earlier ones. */
+    /** The version of a state that has had no command. The bytes after it are those of {@link #PLAIN}. */
+    static final int BEFORE_COMMANDS = 1;
+
+    /** The version of a state with only the tables. */
+    private static final int PLAIN = 2;
+
+    /** The version of a state that ends with {@link HolderContexts}. */
     private static final int WITH_CONTEXTS = 3;
 
     /** The version of a state that has {@link Creators} before that, and says whether those contexts follow. */
     private static final int WITH_CREATORS = 4;
 
     /** Returns the lowest version that can hold these tables, so that earlier releases write the same bytes. */
-    int version() {
+    int version(boolean hasHadCommand) {
         if (hasCreators()) {
             return WITH_CREATORS;
         }
-        return locks.contexts().isEmpty() ? sessions.meter().counting().version() : WITH_CONTEXTS;
+        if (!locks.contexts().isEmpty()) {
+            return WITH_CONTEXTS;
+        }
+        return hasHadCommand ? PLAIN : BEFORE_COMMANDS;
     }
 
     private boolean hasCreators() {
@@ -29,15 +37,16 @@ record TablesCodec(
     }
 
     /**
-     * Returns how a written state counts that begins with this byte.
+     * Reads the first byte of a written state.
      *
      * @throws IllegalArgumentException if no written state begins with it
      */
-    static Counting counting(int version) {
-        if (version < Counting.PARTIAL.version() || version > WITH_CREATORS) {
+    static int readVersion(Reader in) {
+        int version = in.tag();
+        if (version < BEFORE_COMMANDS || version > WITH_CREATORS) {
             throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_CREATORS);
         }
-        return version == Counting.PARTIAL.version() ? Counting.PARTIAL : Counting.COMPLETE;
+        return version;
     }
 
     void write(Writer out, Instant wall) {

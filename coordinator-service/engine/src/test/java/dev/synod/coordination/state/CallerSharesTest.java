@@ -9,7 +9,6 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.EventLimits;
@@ -41,7 +40,6 @@ class CallerSharesTest {
     private CoordinationState state = new CoordinationState(Quotas.STANDARD
             .with(new Quotas.OfRuns(JOBS, 10))
             .with(new EventLimits(2, 1 << 20, 1 << 20, TOPICS, 100, 1_900, 10, 10)));
-    private Rules rules = Rules.CALLER_SHARES;
     private Instant now = Instant.parse("2026-12-01T00:00:00Z");
     private long slot;
     private final SessionId greedy = open("greedy");
@@ -49,7 +47,7 @@ class CallerSharesTest {
 
     private Outcome say(Command command) {
         slot++;
-        Outcome outcome = state.apply(new Position(slot), now, command, rules).outcome();
+        Outcome outcome = state.apply(new Position(slot), now, command).outcome();
         state.check();
         byte[] written = state.write();
         state = CoordinationState.read(ByteBuffer.wrap(written));
@@ -116,18 +114,6 @@ class CallerSharesTest {
 
     private List<ProblemList.Item> problems() {
         return ApplicationProblems.of(ApplicationFacts.of(state, List.of()), new Viewer(now, Viewer.ReadAccess.ALL));
-    }
-
-    @Test
-    void earlierRulesLetOneCallerTakeAllAndWriteWhatTheyWrote() {
-        rules = Rules.FIXED_CONTEXTS;
-
-        assertThat(accepted(i -> publish(greedy, "order-" + i))).isEqualTo(100);
-        assertThat(accepted(i -> claim(greedy, "job-" + i))).isEqualTo(JOBS);
-
-        assertThat(publish(modest, "bills")).isInstanceOf(Outcome.QuotaReached.class);
-        assertThat(claim(modest, "bills")).isInstanceOf(Outcome.QuotaReached.class);
-        assertThat(state.write()[0]).isEqualTo((byte) 2);
     }
 
     @Test
@@ -223,17 +209,6 @@ class CallerSharesTest {
 
         assertThat(state.topics().names()).doesNotContain("silent");
         assertThat(publish(greedy, "more")).isInstanceOf(Outcome.QuotaReached.class);
-    }
-
-    @Test
-    void noCallerIsBlamedForTopicsFromBeforeTheUpgrade() {
-        rules = Rules.FIXED_CONTEXTS;
-        IntStream.range(0, 85).forEach(i -> publish(greedy, "order-" + i));
-        rules = Rules.CALLER_SHARES;
-
-        publish(modest, "bills");
-
-        assertThat(problems().getFirst().text()).doesNotContain("modest");
     }
 
     @Test

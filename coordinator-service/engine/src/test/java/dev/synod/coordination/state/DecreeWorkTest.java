@@ -8,7 +8,6 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.CandidateName;
@@ -224,9 +223,6 @@ class DecreeWorkTest {
         var publish =
                 new Command.Publish(session, new TopicName("new"), Collections.nCopies(4, large), Optional.empty());
 
-        assertThat(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.FIRST).outcome())
-                .as("as nodes of the release before apply it")
-                .isInstanceOf(Outcome.QuotaReached.class);
         assertThat(say(publish)).isInstanceOf(Outcome.Published.class);
         state.check();
     }
@@ -245,9 +241,6 @@ class DecreeWorkTest {
         }
         var publish = new Command.Publish(session, new TopicName("t0"), List.of(small), Optional.empty());
 
-        assertThat(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.ROOM_FROM_ALL_TOPICS).outcome())
-                .as("as nodes of the release before apply it")
-                .isInstanceOf(Outcome.QuotaReached.class);
         for (int i = 0; i < 20; i++) {
             assertThat(say(publish)).isInstanceOf(Outcome.Published.class);
         }

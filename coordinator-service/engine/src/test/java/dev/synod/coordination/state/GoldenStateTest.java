@@ -30,9 +30,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * A written state with everything that a state can have: {@code golden/state-v1.bin}. It shows that the format has
- * changed, which must not happen by accident. If you changed it on purpose, run this test with
- * {@code -Dsynod.write=true}. After a release, use a new version instead, and keep this file readable.
+ * Written states with everything that a state of level 11 can have, in {@code golden/}. Release 0.1.0 writes and reads
+ * these bytes, so the files never change.
  */
 class GoldenStateTest {
 
@@ -56,10 +55,10 @@ class GoldenStateTest {
     }
 
     /** How the state came about. */
-    private static CoordinationState story(Rules rules) {
+    private static CoordinationState story() {
         var play = new Play(Small.quotas(100, 2, 1_000, 100, 100, 1_000, 100, 100)
                 .with(new Quotas.OfRuns(10, 2))
-                .with(new EventLimits(8, 1 << 20, 1 << 20, 20, 10, 16, 3, 10)), rules);
+                .with(new EventLimits(8, 1 << 20, 1 << 20, 20, 10, 16, 3, 10)), Rules.LEVEL_11);
         play.say(new Command.OpenSession(
                 new ProcessName("p"), Duration.ofMillis(10_500), Map.of("zone", "ä"), Optional.of("key")));
         var open = new Command.OpenSession(new ProcessName("q"), Play.TTL, Map.of(), Optional.empty());
@@ -131,29 +130,9 @@ class GoldenStateTest {
     }
 
     @Test
-    void isWrittenAsItWas() throws IOException {
-        byte[] written = story(Rules.SAVES_MEMORY).write();
-        if (Boolean.getBoolean("synod.write")) {
-            Files.write(FILE, written);
-        }
-
-        assertThat(written).isEqualTo(Files.readAllBytes(FILE));
-    }
-
-    @Test
-    void isReadAsTheStateThatThisStoryLeadsTo() throws IOException {
-        var read = CoordinationState.read(ByteBuffer.wrap(Files.readAllBytes(FILE)));
-
-        assertThat(new Likeness().differences(read, story(Rules.SAVES_MEMORY))).isEmpty();
-    }
-
-    @Test
     void hasCreatorsAndTheContextsOfHoldersInVersion4() throws IOException {
         var file = FILE.resolveSibling("state-v4.bin");
-        var state = story(Rules.CALLER_SHARES);
-        if (Boolean.getBoolean("synod.write")) {
-            Files.write(file, state.write());
-        }
+        var state = story();
         byte[] bytes = Files.readAllBytes(file);
 
         assertThat(state.write()).isEqualTo(bytes).startsWith(4);
@@ -161,12 +140,13 @@ class GoldenStateTest {
     }
 
     @Test
-    void differsOnlyInItsVersionIfItCountsAll() throws IOException {
-        byte[] bytes = Files.readAllBytes(FILE);
-        bytes[0] = 2;
+    void version1HasTheBytesOfVersion2AndIsCountedInFull() throws IOException {
+        byte[] first = Files.readAllBytes(FILE);
+        byte[] second = first.clone();
+        second[0] = 2;
+        var read = CoordinationState.read(ByteBuffer.wrap(first));
 
-        assertThat(story(Rules.COUNTS_ALL).write()).isEqualTo(bytes);
-        assertThat(new Likeness().differences(CoordinationState.read(ByteBuffer.wrap(bytes)), story(Rules.COUNTS_ALL)))
-                .isEmpty();
+        assertThat(read.write()).isEqualTo(first);
+        assertThat(read.memory()).isEqualTo(CoordinationState.read(ByteBuffer.wrap(second)).memory());
     }
 }

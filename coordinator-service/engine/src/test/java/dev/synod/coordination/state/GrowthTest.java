@@ -8,7 +8,6 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.FencingToken;
@@ -31,49 +30,43 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Some commands make entries larger, and cannot be refused. They must not take the state far beyond its limit. Each
- * case also runs by the earlier rules, which did that, and which older clusters must keep.
+ * Some commands make entries larger, and cannot be refused. They must not take the state far beyond its limit.
  */
 class GrowthTest {
 
     private static final long LIMIT = 4L << 20;
     private static final String DETAIL = "€" + "x".repeat(1_023);
 
-    private final Cluster now = new Cluster(Rules.SAVES_MEMORY);
-    private final Cluster earlier = new Cluster(Rules.ROOM_FOR_ITSELF);
+    private final Cluster full = new Cluster();
 
     @Test
     void runsEndWithoutTheirDetailsIfThereIsNoRoom() {
-        var ends = now.finishManyRuns();
-        earlier.finishManyRuns();
+        var ends = full.finishManyRuns();
 
         assertThat(ends.getFirst().detail()).contains(DETAIL);
         assertThat(ends.getLast().detail()).isEmpty();
         assertThat(ends).allMatch(end -> end.verdict() == RunView.Verdict.FAILED);
-        assertThat(now.used()).isLessThan(LIMIT * 11 / 10);
-        assertThat(earlier.used()).isGreaterThan(3 * LIMIT);
+        assertThat(full.used()).isLessThan(LIMIT * 11 / 10);
     }
 
     @Test
     void theClocksOfSessionsGiveWayToFloorsAndKeepTheOrder() {
-        var events = now.publishers();
-        var last = now.tellManySessions(events);
-        earlier.tellManySessions(earlier.publishers());
+        var events = full.publishers();
+        var last = full.tellManySessions(events);
         assertSmallAndOrdered(events, last);
     }
 
     @Test
     void theContextsOfLocksGiveWayToFloorsAndKeepTheOrder() {
-        var events = now.publishers();
-        var heir = now.handOnManyLocks(events);
-        earlier.handOnManyLocks(earlier.publishers());
+        var events = full.publishers();
+        var heir = full.handOnManyLocks(events);
 
         assertSmallAndOrdered(events, heir);
     }
 
     @Test
     void sessionsThatShareAContextDoNotGetCopiesWithoutRetiredProcesses() {
-        assertOnlyEarlierRulesGrow(cluster -> cluster.retireInRounds(
+        assertHardlyGrows(cluster -> cluster.retireInRounds(
                 (session, lock, context) ->
                         cluster.say(new Command.WithContext(context, Ask.of(lock, "a").in(session).command())),
                 lock -> release(lock, "a")));
@@ -82,7 +75,7 @@ class GrowthTest {
     /** A waiter becomes a holder because the one before it leaves the queue, so the lock learns nothing new. */
     @Test
     void norDoLocksAndTheirHolders() {
-        assertOnlyEarlierRulesGrow(cluster -> cluster.retireInRounds(
+        assertHardlyGrows(cluster -> cluster.retireInRounds(
                 (session, lock, context) -> {
                     cluster.say(Ask.of(lock, "first").in(session).shared().command());
                     cluster.say(Ask.of(lock, "stays").in(session).shared().command());
@@ -93,34 +86,30 @@ class GrowthTest {
                 lock -> release(lock, "between")));
     }
 
-    private static void assertOnlyEarlierRulesGrow(ToLongFunction<Cluster> growth) {
-        assertThat(growth.applyAsLong(new Cluster(Rules.KEEPS_SHARED_CONTEXTS))).isLessThan(LIMIT / 20);
-        assertThat(growth.applyAsLong(new Cluster(Rules.LEAVES_USED_SESSIONS))).isGreaterThan(LIMIT / 5);
+    private static void assertHardlyGrows(ToLongFunction<Cluster> growth) {
+        assertThat(growth.applyAsLong(new Cluster())).isLessThan(LIMIT / 20);
     }
 
-    /** Only the new rules keep the state small, and the session's next event still follows all these events. */
+    /** The state stays small, and the session's next event still follows all these events. */
     private void assertSmallAndOrdered(List<StampedEvent> events, SessionId session) {
-        assertThat(now.used()).isLessThan(LIMIT * 5 / 4);
-        assertThat(earlier.used()).isGreaterThan(2 * LIMIT);
-        now.say(new Command.SetMemoryLimit(4 * LIMIT));
-        var next = now.publish(session);
+        assertThat(full.used()).isLessThan(LIMIT * 5 / 4);
+        full.say(new Command.SetMemoryLimit(4 * LIMIT));
+        var next = full.publish(session);
         assertThat(events).allMatch(event -> event.stamp().relation(next.stamp()) == Relation.BEFORE);
     }
 
     @Test
     void sessionsThatHaveReleasedManyHoldsLeaveRoomForEvents() {
-        var sessions = now.releaseManyHolds();
-        var others = earlier.releaseManyHolds();
+        var sessions = full.releaseManyHolds();
 
-        assertThat(now.say(event(sessions.getLast()))).isInstanceOf(Outcome.Published.class);
-        assertThat(earlier.say(event(others.getLast()))).isInstanceOf(Outcome.QuotaReached.class);
-        assertThat(now.say(Ask.of("l", "h0").in(sessions.getFirst()).command()))
+        assertThat(full.say(event(sessions.getLast()))).isInstanceOf(Outcome.Published.class);
+        assertThat(full.say(Ask.of("l", "h0").in(sessions.getFirst()).command()))
                 .as("a session that had room")
                 .isInstanceOf(Outcome.HoldReleased.class);
-        assertThat(now.say(Ask.of("l", "h" + (Cluster.CYCLES - 1_024)).in(sessions.getLast()).command()))
+        assertThat(full.say(Ask.of("l", "h" + (Cluster.CYCLES - 1_024)).in(sessions.getLast()).command()))
                 .as("the newest holds of any session")
                 .isInstanceOf(Outcome.HoldReleased.class);
-        assertThat(now.used()).isLessThan(LIMIT / 2);
+        assertThat(full.used()).isLessThan(LIMIT / 2);
     }
 
     private static Command release(String lock, String hold) {
@@ -142,16 +131,14 @@ class GrowthTest {
         private static final int CYCLES = 4_100;
 
         private final CoordinationState state = new CoordinationState();
-        private final Rules rules;
         private long slot;
 
-        Cluster(Rules rules) {
-            this.rules = rules;
+        Cluster() {
             say(new Command.SetMemoryLimit(LIMIT));
         }
 
         Outcome say(Command command) {
-            return state.apply(new Position(++slot), Instant.EPOCH, command, rules).outcome();
+            return state.apply(new Position(++slot), Instant.EPOCH, command).outcome();
         }
 
         /** A node that reads a snapshot must count the same. */

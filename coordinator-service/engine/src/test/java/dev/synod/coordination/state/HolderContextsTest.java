@@ -8,7 +8,6 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.HoldView;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.TopicName;
 import java.nio.ByteBuffer;
@@ -19,8 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Three holds share a lock. One publishes and releases it, after the grant of "early" and before that of "late". */
 class HolderContextsTest {
 
-    private static Play story(Rules rules) {
-        var play = new Play(Quotas.STANDARD, rules);
+    private static Play story() {
+        var play = new Play(Quotas.STANDARD);
         var writer = play.open("writer");
         play.ask(Ask.of("ledger", "writer").in(writer).shared());
         play.ask(Ask.of("ledger", "early").shared());
@@ -40,23 +39,15 @@ class HolderContextsTest {
 
     @Test
     void aHolderKnowsOnlyOfReleasesBeforeItsGrant() {
-        var state = story(Rules.FIXED_CONTEXTS).coordination;
+        var state = story().coordination;
 
         assertThat(contexts(state)).containsExactly("lamport=0", "lamport=1;writer@1=1");
         assertThat(contexts(CoordinationState.read(ByteBuffer.wrap(state.write())))).isEqualTo(contexts(state));
     }
 
     @Test
-    void earlierRulesStayAsTheyWere() {
-        var state = story(Rules.COUNTS_ALL).coordination;
-
-        assertThat(contexts(state)).containsExactly("lamport=1;writer@1=1", "lamport=1;writer@1=1");
-        assertThat(state.write()[0]).isEqualTo((byte) 2);
-    }
-
-    @Test
     void theNewVersionIsWrittenOnlyWhileItIsNeeded() {
-        var play = story(Rules.FIXED_CONTEXTS);
+        var play = story();
         assertThat(play.coordination.write()[0]).isEqualTo((byte) 3);
 
         play.release("ledger", "early");

@@ -92,7 +92,7 @@ final class LargestRequests {
     /** Prints the bytes of each kind: on the heap, on the heap after reading, and counted. Needs its own process. */
     public static void main(String[] arguments) {
         for (Kind kind : Kind.values()) {
-            var requests = new LargestRequests(Rules.COUNTS_ALL, "漢", StateMeter.STANDARD).repeat(kind, 1);
+            var requests = new LargestRequests(Rules.NEWEST, "漢", StateMeter.STANDARD).repeat(kind, 1);
             requests.restore();
             long before = HeapMeasurement.heap();
             long counted = requests.repeat(kind, 900).state.memory().used();

@@ -3,7 +3,6 @@ package dev.synod.coordination.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
-import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.Position;
@@ -52,38 +51,25 @@ class LargestRequestsTest {
         assertThat(tried).contains(Command.class.getPermittedSubclasses());
     }
 
-    /** The numbers are those of the release with feature level 5. Its nodes must agree with those of this one. */
+    /** The numbers are those of release 0.1.0. Its nodes must agree with those of this one. */
     @Test
-    void theEarlierRulesCountAndStoreAsTheyDid() {
-        var state = everyKind(Rules.SAVES_MEMORY).state;
+    void level11CountsAndStoresAsItsReleaseDoes() {
+        var state = everyKind(Rules.LEVEL_11).state;
 
         assertThat(List.of(state.memory().used(), state.writeTo(Writer.counting()).checksum()))
-                .containsExactly(4_194_924L, 19_476_975_406_417_265L);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"CLOSED_SESSIONS", "WITHDRAWN_CANDIDATES", "EVENTS_WITH_CAUSES",
-        "EVENTS_THAT_KNOW_RETIRED_PROCESSES"})
-    void theFirstCommandAfterTheUpgradeTrimsWhatWasNotCounted(Kind kind) {
-        var requests = new LargestRequests(Rules.SAVES_MEMORY, "漢", 16 * LIMIT).repeat(kind, 3_000);
-        requests.rules = Rules.COUNTS_ALL;
-
-        assertThat(requests.publish()).isInstanceOf(Outcome.Published.class);
-        assertThat(requests.state.memory().used()).isLessThanOrEqualTo(8 * LIMIT);
-        assertThat((long) requests.state.write().length).isLessThanOrEqualTo(8 * LIMIT);
-        requests.state.check();
+                .containsExactly(4_195_717L, 13_822_588_076_219_016L);
     }
 
     /** A command of the earlier level can be chosen after the first one of the new level. */
     @Test
     void aNodeThatReadsSnapshotsDuringTheUpgradeAgreesWithOneThatDoesNot() {
-        var applying = everyKind(Rules.SAVES_MEMORY);
-        var restoring = everyKind(Rules.SAVES_MEMORY);
+        var applying = everyKind(Rules.LEVEL_11);
+        var restoring = everyKind(Rules.LEVEL_11);
         for (var requests : List.of(applying, restoring)) {
             requests.say(new Command.SetMemoryLimit(16 * LIMIT));
             requests.say(new Command.ArchiveReached(Optional.of(new Position(1_000))));
         }
-        for (Rules rules : List.of(Rules.COUNTS_ALL, Rules.SAVES_MEMORY, Rules.COUNTS_ALL)) {
+        for (Rules rules : List.of(Rules.LEVEL_12, Rules.LEVEL_11, Rules.LEVEL_12)) {
             restoring.restore();
             for (var requests : List.of(applying, restoring)) {
                 requests.rules = rules;
@@ -92,7 +78,7 @@ class LargestRequestsTest {
             }
 
             assertThat(restoring.state.memory()).isEqualTo(applying.state.memory());
-            assertThat(restoring.state.write()).isEqualTo(applying.state.write()).startsWith(2);
+            assertThat(restoring.state.write()).isEqualTo(applying.state.write());
         }
     }
 

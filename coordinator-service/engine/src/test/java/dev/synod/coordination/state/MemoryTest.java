@@ -7,7 +7,6 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.name.CandidateName;
@@ -220,7 +219,6 @@ class MemoryTest {
             open("idle" + i);
         }
         var publish = publish(session, new TopicName("mails"), 1);
-        isFull(state.apply(new Position(++slot), Instant.EPOCH, publish, Rules.COUNTS_ALL).outcome());
         var copy = CoordinationState.read(ByteBuffer.wrap(state.write()));
 
         for (int i = 0; i < 10; i++) {

@@ -8,7 +8,6 @@ import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -40,12 +39,11 @@ class RemnantsTest {
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
 
     private final CoordinationState state = new CoordinationState();
-    private Rules rules = Rules.SAVES_MEMORY;
     private long slot;
     private final SessionId session = open();
 
     private Outcome say(Command command) {
-        return state.apply(new Position(++slot), NOW, command, rules).outcome();
+        return state.apply(new Position(++slot), NOW, command).outcome();
     }
 
     private SessionId open() {
@@ -97,19 +95,6 @@ class RemnantsTest {
 
         assertThat(publishAndDelete(0)).isInstanceOfSatisfying(Outcome.Published.class, again ->
                 assertThat(again.events().getFirst().sequence()).isGreaterThan(1));
-    }
-
-    @Test
-    void aStateThatEarlierRulesLetThemFillGetsRoomAgain() {
-        rules = Rules.ROOM_FOR_ITSELF;
-        for (int i = 0; i < MANY; i++) {
-            publishAndDelete(i);
-        }
-        assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.QuotaReached.class);
-
-        rules = Rules.SAVES_MEMORY;
-
-        assertThat(publishAndDelete(MANY)).isInstanceOf(Outcome.Published.class);
     }
 
     @Test

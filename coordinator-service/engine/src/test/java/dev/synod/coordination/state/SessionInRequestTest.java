@@ -9,7 +9,6 @@ import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
-import dev.synod.coordination.Rules;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -30,7 +29,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Requests that open the session for what they create, in the same decree. */
@@ -222,10 +220,9 @@ class SessionInRequestTest {
     }
 
     /** The first node was cut off. The client has its session from a repeated request, and goes on with it. */
-    @ParameterizedTest
-    @CsvSource({"CALLER_SHARES, 0", "LEAVES_USED_SESSIONS, 1"})
-    void takeNoSessionBackThatHasReleasedAHold(Rules rules, int left) {
-        var then = new Play(Quotas.STANDARD, rules);
+    @Test
+    void takeNoSessionBackThatHasReleasedAHold() {
+        var then = new Play(Quotas.STANDARD);
         var request = opening("k", acquire(new Waiting.AtMost(Duration.ofSeconds(5))));
         then.ask(Ask.of("ledger", "other"));
         then.say(request);
@@ -235,7 +232,7 @@ class SessionInRequestTest {
 
         then.say(opening("k", LEAVE));
 
-        assertThat(then.coordination.sessions("", "", 10)).hasSize(left);
+        assertThat(then.coordination.sessions("", "", 10)).hasSize(1);
     }
 
     @Test

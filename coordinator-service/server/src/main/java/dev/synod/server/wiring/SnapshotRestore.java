@@ -55,6 +55,7 @@ public final class SnapshotRestore implements SnapshotTools {
                         wanted.file() + " is a directory. Name a file that synod snapshot has written");
             }
             var contents = read(Files.readAllBytes(wanted.file()), wanted.file().toString(), "Use another backup");
+            FeatureLevel.refuseTooOld(wanted.file().toString(), contents.foundation().latest());
             int level = contents.foundation().latest().level();
             if (level > FeatureLevel.NEWEST) {
                 throw new InvalidServerSettingException(wanted.file() + " is from a cluster with feature level " + level

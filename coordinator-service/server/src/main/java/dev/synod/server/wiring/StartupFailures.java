@@ -1,5 +1,6 @@
 package dev.synod.server.wiring;
 
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.journal.storage.JournalRefusedException;
@@ -46,6 +47,7 @@ final class StartupFailures {
             case InvalidServerSettingException wrong -> wrongSetting(String.valueOf(wrong.getMessage()));
             case InvalidCallersException wrong -> wrongSetting(String.valueOf(wrong.getMessage()));
             case JournalRefusedException refused -> wrongSetting(String.valueOf(refused.getMessage()));
+            case FeatureLevel.TooOldException old -> wrongSetting(String.valueOf(old.getMessage()));
             case DamagedJournalException damaged -> broken(String.valueOf(damaged.getMessage()));
             case JournalFailedException failed -> broken(String.valueOf(failed.getMessage()));
             case CannotListenException taken -> wrongSetting(String.valueOf(taken.getMessage()));

@@ -11,6 +11,7 @@ import dev.synod.paxos.Effect.Learned;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Effect.Promised;
 import dev.synod.paxos.Effect.Voted;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.FoundingAttempt;
 import dev.synod.paxos.Member;
 import dev.synod.paxos.NodeId;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What the data directories in {@code golden/} were written with, each by the program of its day.
@@ -89,7 +91,7 @@ final class Golden {
         SortedMap<NodeId, String> founders = new TreeMap<>();
         founders.put(new NodeId(1), "one:7172");
         founders.put(new NodeId(2), "");
-        return Configuration.founding(founders)
+        return new Configuration(FeatureLevel.FIRST, Configuration.founding(founders).members(), new TreeSet<>())
                 .withDisk(new NodeId(2), new DiskId(22))
                 .with(new NodeId(3), Member.joining("three:7172", Optional.of(new NodeId(2))))
                 .with(new NodeId(4), Member.joining("four:7172", Optional.empty()))

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,8 @@ class SnapshotRestoreTest {
 
     private Wanted snapshotOfLevel(int level) throws IOException {
         var members = new TreeMap<>(Map.of(new NodeId(1), "a:7172"));
-        var metadata = SnapshotMetadata.of(Configuration.founding(members).raisedTo(level));
+        var founders = Configuration.founding(members).members();
+        var metadata = SnapshotMetadata.of(new Configuration(level, founders, new TreeSet<>()));
         var file = directory.resolve("cluster.snapshot");
         Files.write(file, SnapshotCodec.encode(new SnapshotContents(metadata, new CoordinationState())));
         return new Wanted(file, directory.resolve("data"), "fresh", 1, "1=a:7172", 0);
@@ -63,6 +65,14 @@ class SnapshotRestoreTest {
                 .hasMessageContaining("feature level " + (FeatureLevel.NEWEST + 1))
                 .hasMessageContaining("Use the release of that cluster");
         assertThat(new SnapshotRestore().check(Files.readAllBytes(newer.file()))).isZero();
+    }
+
+    @Test
+    void aSnapshotOfALevelThatNoReleaseHadIsRefusedWithTheSteps() throws Exception {
+        var older = snapshotOfLevel(FeatureLevel.OLDEST - 1);
+
+        assertThatThrownBy(() -> new SnapshotRestore().restore(older))
+                .hasMessageContainingAll("feature level 10", "0.1.0", "synod upgrade --finish", "synod snapshot");
     }
 
     private long restoreAbove(long token) throws Exception {

@@ -36,7 +36,7 @@ class RecordCodecTest {
 
     private static final FoundingAttempt ATTEMPT = new FoundingAttempt(3, new DiskId(11));
     private static final Configuration ONE = Configuration.founding(new TreeMap<>(Map.of(new NodeId(7), "h:")));
-    private static final String ONE_IN_BYTES = "01 00000001 00000001 00000007 01 00000000 00 0002 683a 00000000";
+    private static final String ONE_IN_BYTES = "01 0000000b 00000001 00000007 01 00000000 00 0002 683a 00000000";
 
     @Test
     void whatIsWrittenIsReadAgainAndTakesTheBytesItSaid() throws IOException {
