@@ -30,6 +30,7 @@ class LawsTest {
             "NO_OVERLAP",
             "NOTHING_WHILE_PAUSED",
             "NOTHING_AFTER_THE_END");
+    private static final List<String> NAMES = List.of("ONE_VALUE", "REFUSED_FOR_CAUSE");
     private static final List<String> CLOCKS = List.of(
             "CLOCK_CONDITION",
             "EXACT",
@@ -60,6 +61,7 @@ class LawsTest {
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
+                        laws("Names", "MCNames", NAMES),
                         laws("CausalClocks", "MCStamps", CLOCKS),
                         laws("CausalClocks", "MCRetire", CLOCKS),
                         laws("CausalClocks", "MCTopics", CLOCKS),
@@ -75,7 +77,7 @@ class LawsTest {
     @TestFactory
     Stream<DynamicTest> everyLawIsSeenBroken() {
         var broken = Expectations.in(Expectations.MUTANTS).stream().map(Expectation::found).toList();
-        return Stream.of(CONFIGURATIONS, LOCKS, ELECTIONS, MANY_LOCKS, RUNS, CLOCKS, FLOORS, SESSIONS, UPGRADE)
+        return Stream.of(CONFIGURATIONS, LOCKS, ELECTIONS, MANY_LOCKS, RUNS, NAMES, CLOCKS, FLOORS, SESSIONS, UPGRADE)
                 .flatMap(List::stream)
                 .distinct()
                 .map(law -> DynamicTest.dynamicTest(law, () -> assertThat(broken).contains(law)));
