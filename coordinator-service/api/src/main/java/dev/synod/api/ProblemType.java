@@ -23,6 +23,7 @@ public enum ProblemType {
     HOLD_CONFLICT(409, "Hold conflict", Happened.NO, Retry.NEVER),
     ALREADY_CLAIMED(409, "Already claimed", Happened.NO, Retry.LATER),
     JOB_PAUSED(409, "Job paused", Happened.NO, Retry.LATER),
+    NAME_IN_USE(409, "Name in use", Happened.NO, Retry.LATER),
     IDEMPOTENCY_KEY_REUSED(409, "Idempotency key reused", Happened.NO, Retry.NEVER),
     MEMBER_CHANGE_REFUSED(409, "Member change refused", Happened.NO, Retry.LATER),
     NOT_UPGRADED(409, "Not upgraded", Happened.NO, Retry.LATER),

@@ -213,6 +213,17 @@ public sealed interface Command {
         }
     }
 
+    /** Says what a session means by some names. Each replaces what the session meant by that name before. */
+    record UseNames(SessionId session, List<NameUse> uses) implements Command {
+
+        public UseNames {
+            if (uses.size() > NameUse.MOST) {
+                throw new IllegalArgumentException("uses must be at most " + NameUse.MOST + ", not " + uses.size());
+            }
+            uses = List.copyOf(uses);
+        }
+    }
+
     /** The most events that one command publishes. */
     int MOST_DRAFTS = 500;
 
@@ -428,6 +439,7 @@ public sealed interface Command {
             case AcquireMany acquire -> true;
             case ReleaseMany release -> true;
             case ClaimRun claim -> true;
+            case UseNames use -> true;
             case WithSession opening -> true;
             case LeaveMany leave -> false;
             case FinishRun finish -> true;

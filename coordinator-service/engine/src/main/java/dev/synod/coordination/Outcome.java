@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The outcome of a command, the same on every node. A refusal is an outcome too, and changes nothing, with two
- * exceptions: {@link LockUnavailable} and {@link LocksUnavailable} can mean that a waiting hold has left the queue, and
- * {@link QuotaReached} that a lock with very many holders was taken from some of them.
+ * The outcome of a command, the same on every node. A refusal is an outcome too, and changes nothing, with three
+ * exceptions: {@link LockUnavailable} and {@link LocksUnavailable} can mean that a waiting hold has left the queue,
+ * {@link QuotaReached} that a lock with very many holders was taken from some of them, and {@link NameInUse} is stored.
  */
 public sealed interface Outcome {
 
@@ -124,6 +124,9 @@ public sealed interface Outcome {
     record JobPaused(PauseView pause) implements Outcome {}
 
     record NoSuchRun() implements Outcome {}
+
+    /** Another open session means something else by a name. The command's uses are stored, each granted or refused. */
+    record NameInUse(NameUse.Conflict conflict) implements Outcome {}
 
     /** The published events, in the given order. */
     record Published(List<StampedEvent> events) implements Outcome {}

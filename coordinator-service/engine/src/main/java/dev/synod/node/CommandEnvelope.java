@@ -47,6 +47,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
             case Command.Forced forced -> needed(forced.command());
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());
+            case Command.UseNames use -> FeatureLevel.LEVEL_12;
             case Command other -> FeatureLevel.FIRST;
         };
     }

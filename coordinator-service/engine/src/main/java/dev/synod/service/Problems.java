@@ -5,6 +5,7 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.HoldView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Outcome.LocksUnavailable.Occupied;
 import dev.synod.coordination.PauseView;
@@ -12,9 +13,11 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.service.explanation.NameProblems;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,6 +51,7 @@ public final class Problems {
             case Outcome.AlreadyClaimed(var run) -> alreadyClaimed(run);
             case Outcome.JobPaused(var pause) -> jobPaused(pause);
             case Outcome.NoSuchRun none -> noSuchRun();
+            case Outcome.NameInUse(var conflict) -> nameInUse(conflict);
             case Outcome.NoSuchEvent(var event) -> noSuchEvent(event.toString());
             case Outcome.InvalidContext(var detail) -> invalid(CausalContext.HEADER, detail);
             case Outcome.KeyForgotten(var key) -> of(
@@ -181,6 +185,16 @@ public final class Problems {
                 ProblemType.JOB_PAUSED,
                 pause.by() + " has paused the job: " + pause.reason(),
                 Map.of("reason", pause.reason(), "by", pause.by(), "pausedPosition", pause.position().number()));
+    }
+
+    private static Problem nameInUse(NameUse.Conflict conflict) {
+        var first = conflict.first();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("kind", first.use().kind().name().toLowerCase(Locale.ROOT));
+        fields.put("name", first.use().name());
+        fields.put("value", first.use().value());
+        fields.put("session", first.session().toString());
+        return Problem.of(ProblemType.NAME_IN_USE, NameProblems.describe(conflict), fields);
     }
 
     static Problem noSuchRun() {

@@ -47,6 +47,7 @@ import dev.synod.coordination.Command.ResumeJob;
 import dev.synod.coordination.Command.Rewind;
 import dev.synod.coordination.Command.SetMemoryLimit;
 import dev.synod.coordination.Command.TransferLead;
+import dev.synod.coordination.Command.UseNames;
 import dev.synod.coordination.Command.WithContext;
 import dev.synod.coordination.Command.WithSession;
 import dev.synod.coordination.Command.Withdraw;
@@ -105,6 +106,7 @@ public final class CommandCodec {
     private static final int RESUME_JOB = 30;
     private static final int WITH_SESSION = 31;
     private static final int BREAK_LOCK_WITH_TOKEN = 32;
+    private static final int USE_NAMES = 40;
 
     private static final int IN_SESSION = 1;
     private static final int OWN_SESSION = 2;
@@ -149,6 +151,7 @@ public final class CommandCodec {
                 Parts.write(verdict, out);
                 out.optional(detail, Writer::text);
             }
+            case UseNames use -> NameUseCodec.write(use, out.tag(USE_NAMES));
             case Publish publish -> write(publish, out);
             case PutCursor(var topic, var consumer, var sequence, var rewind) ->
                 out.tag(PUT_CURSOR).text(topic.text()).text(consumer.text()).number(sequence)
@@ -223,6 +226,7 @@ public final class CommandCodec {
                         new FencingToken(in.number()),
                         verdict(in),
                         in.optional(Reader::text));
+            case USE_NAMES -> new UseNames(session(in), NameUseCodec.readAll(in));
             case PUBLISH -> publish(in);
             case PUT_CURSOR -> new PutCursor(topic(in), consumer(in), in.number(), rewind(in));
             case FORGET_CURSOR -> new ForgetCursor(topic(in), consumer(in));

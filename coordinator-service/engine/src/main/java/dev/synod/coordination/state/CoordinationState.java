@@ -9,6 +9,7 @@ import dev.synod.coordination.HoldView;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
@@ -62,6 +63,8 @@ public final class CoordinationState {
     private final SessionViews views;
     private final Remnants remnants;
     private final NamedSessions named;
+    private final NameTable names;
+    private final List<StateSection> sections;
     private final TablesCodec codec;
     private Position applied = Position.ZERO;
     /** The wall-clock time of the last decree that had one. */
@@ -86,7 +89,9 @@ public final class CoordinationState {
         views = new SessionViews(locks);
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
-        codec = new TablesCodec(sessions, locks, elections, runs, publishing);
+        names = new NameTable(sessions);
+        sections = List.of(names);
+        codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
     }
 
     /** Applies a command by the newest rules. */
@@ -172,6 +177,10 @@ public final class CoordinationState {
             case Command.ReleaseMany release -> atOnce.release(release, transition);
             case Command.LeaveMany leave -> atOnce.leaveQueues(leave, transition);
             case Command.OfJob ofJob -> runs.apply(ofJob, transition);
+            case Command.UseNames use -> {
+                Outcome outcome = names.use(use, transition);
+                yield () -> outcome;
+            }
             case Command.Publish publish -> publishing.publish(publish, transition);
             case Command.PutCursor put -> publishing.putCursor(put);
             case Command.ForgetCursor forget -> publishing.forgetCursor(forget);
@@ -235,6 +244,7 @@ public final class CoordinationState {
             locks.sessionEnded(session, reason, transition);
             elections.sessionEnded(session, transition);
             runs.sessionEnded(session, transition);
+            names.sessionEnded(session.id());
         });
         grants.settle(transition);
         elections.settle(transition);
@@ -356,6 +366,11 @@ public final class CoordinationState {
         return runs.former().countAbove(firing, most);
     }
 
+    /** Returns the uses of names that are refused because of other open sessions, at most {@code limit}. */
+    public List<NameUse.Conflict> nameConflicts(int limit) {
+        return names.conflicts(limit);
+    }
+
     /** Returns the topics with their events. Callers must only read them. */
     public TopicTable topics() {
         return publishing.topics();
@@ -411,7 +426,8 @@ public final class CoordinationState {
         audit.check();
         audit.checkPast(applied);
         runs.check(applied);
-        new MemoryChecker(sessions, locks, elections, runs, publishing).check();
+        names.check();
+        new MemoryChecker(sessions, locks, elections, runs, publishing, sections).check();
     }
 
     /** Returns how much memory the state takes, and how much it may take. */

@@ -3,6 +3,7 @@ package dev.synod.coordination.state;
 import static dev.synod.coordination.StateMeter.sizeOfName;
 
 import dev.synod.coordination.Counting;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.CandidateName;
@@ -35,6 +36,7 @@ final class EntrySizes {
     private static final int RUN = 320;
     private static final int JOB = 180;
     private static final int PAUSE = 190;
+    private static final int USE = 220;
     private static final int ENDED = 200;
     private static final int LEFT = 80;
 
@@ -102,6 +104,10 @@ final class EntrySizes {
                 + sizeOfName(pause.job().text())
                 + Counting.sizeOf(pause.reason())
                 + Counting.sizeOf(pause.by());
+    }
+
+    static long use(NameUse use) {
+        return USE + sizeOfName(use.name()) + Counting.sizeOf(use.value());
     }
 
     static long ended(SessionId session, SessionPurpose purpose) {

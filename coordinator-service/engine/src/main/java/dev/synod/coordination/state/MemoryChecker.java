@@ -4,11 +4,17 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.state.LockEntry.LockPlace;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Checks that the memory which the state has counted step by step is that of all its entries together. */
 record MemoryChecker(
-        SessionTable sessions, LockTable locks, ElectionTable elections, RunTable runs, EventPublisher publishing) {
+        SessionTable sessions,
+        LockTable locks,
+        ElectionTable elections,
+        RunTable runs,
+        EventPublisher publishing,
+        List<StateSection> sections) {
 
     void check() {
         long counted = sessions.meter().memory().used();
@@ -22,6 +28,7 @@ record MemoryChecker(
     /** Returns the memory of all entries and events. This visits each of them. */
     long sum() {
         long sum = ofSessions() + ofLocks() + ofElections() + ofRuns() + ofContexts() + publishing.topics().bytes();
+        sum += sections.stream().mapToLong(StateSection::bytes).sum();
         for (var cursor : publishing.cursors().all()) {
             sum += cursor.size();
         }

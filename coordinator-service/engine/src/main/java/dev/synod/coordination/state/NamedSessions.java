@@ -30,6 +30,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
                     .map(MultiHoldEntry::session));
             case Command.ReleaseMany release -> locks.many().find(release.hold()).map(MultiHoldEntry::session);
             case Command.ClaimRun claim -> sessions.find(claim.session());
+            case Command.UseNames use -> sessions.find(use.session());
             case Command.WithSession opening -> Optional.empty(); // apply() finds it
             case Command.LeaveMany leave -> Optional.empty();
             case Command.FinishRun finish -> runs.sessionOf(finish);
@@ -120,6 +121,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
     private static boolean isUse(Command command) {
         return command instanceof Command.Creates
                 || command instanceof Command.ClaimRun
+                || command instanceof Command.UseNames
                 || command instanceof Command.Publish;
     }
 

@@ -4,10 +4,16 @@ import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.Creators;
 import java.time.Instant;
+import java.util.List;
 
 /** Writes and reads the tables of a state, in the order in which they need each other. */
 record TablesCodec(
-        SessionTable sessions, LockTable locks, ElectionTable elections, RunTable runs, EventPublisher publishing) {
+        SessionTable sessions,
+        LockTable locks,
+        ElectionTable elections,
+        RunTable runs,
+        EventPublisher publishing,
+        List<StateSection> sections) {
 
     /** The version of a state that has had no command. The bytes after it are those of {@link #PLAIN}. */
     static final int BEFORE_COMMANDS = 1;
@@ -21,8 +27,14 @@ record TablesCodec(
     /** The version of a state that has {@link Creators} before that, and says whether those contexts follow. */
     private static final int WITH_CREATORS = 4;
 
+    /** The version of a state that has each {@link StateSection} after all that. It may be without creators. */
+    private static final int WITH_SECTIONS = 5;
+
     /** Returns the lowest version that can hold these tables, so that earlier releases write the same bytes. */
     int version(boolean hasHadCommand) {
+        if (hasSections()) {
+            return WITH_SECTIONS;
+        }
         if (hasCreators()) {
             return WITH_CREATORS;
         }
@@ -30,6 +42,10 @@ record TablesCodec(
             return WITH_CONTEXTS;
         }
         return hasHadCommand ? PLAIN : BEFORE_COMMANDS;
+    }
+
+    private boolean hasSections() {
+        return !sections.stream().allMatch(StateSection::isEmpty);
     }
 
     private boolean hasCreators() {
@@ -43,8 +59,8 @@ record TablesCodec(
      */
     static int readVersion(Reader in) {
         int version = in.tag();
-        if (version < BEFORE_COMMANDS || version > WITH_CREATORS) {
-            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_CREATORS);
+        if (version < BEFORE_COMMANDS || version > WITH_SECTIONS) {
+            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_SECTIONS);
         }
         return version;
     }
@@ -58,12 +74,15 @@ record TablesCodec(
         publishing.write(out.instant(wall));
         locks.writeLeft(out);
         elections.writeLeft(out);
-        if (hasCreators()) {
+        if (hasCreators() || hasSections()) {
             publishing.topics().creators().write(publishing.topics().names(), out);
             runs.creators().write(runs.names(), out);
             out.tag(locks.contexts().isEmpty() ? 0 : 1);
         }
         locks.contexts().write(locks.all(), out);
+        if (hasSections()) {
+            sections.forEach(section -> section.write(out));
+        }
     }
 
     /** Reads into empty tables. Returns the wall-clock time that was written with them. */
@@ -78,8 +97,8 @@ record TablesCodec(
         locks.readLeft(in);
         elections.readLeft(in);
         boolean hasContexts = version == WITH_CONTEXTS;
-        if (version == WITH_CREATORS) {
-            readCreators(in);
+        if (version >= WITH_CREATORS) {
+            readCreators(in, version);
             hasContexts = switch (in.tag()) {
                 case 0 -> false;
                 case 1 -> true;
@@ -89,13 +108,19 @@ record TablesCodec(
         if (hasContexts) {
             locks.contexts().read(locks.all(), in);
         }
+        if (version == WITH_SECTIONS) {
+            sections.forEach(section -> section.read(in));
+            if (!hasSections()) {
+                throw Reader.malformed("nothing of feature level 12 in a state of version " + version);
+            }
+        }
         return wall;
     }
 
-    private void readCreators(Reader in) {
+    private void readCreators(Reader in, int version) {
         publishing.topics().creators().read(publishing.topics().names(), in);
         runs.creators().read(runs.names(), in);
-        if (!hasCreators()) {
+        if (version == WITH_CREATORS && !hasCreators()) {
             throw Reader.malformed("no topic or job with a creator");
         }
     }

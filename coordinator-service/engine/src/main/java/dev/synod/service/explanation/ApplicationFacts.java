@@ -3,6 +3,7 @@ package dev.synod.service.explanation;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView.Share;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome.LocksUnavailable.Occupied;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.TopicUsage;
@@ -18,7 +19,12 @@ import java.util.List;
  * @param silent the sessions that end soon and hold or lead something, if this node knows them
  */
 public record ApplicationFacts(
-        WaitGraph waits, List<Occupied> awaited, List<JobView> jobs, List<EndingSession> silent, TopicUsage topics) {
+        WaitGraph waits,
+        List<Occupied> awaited,
+        List<JobView> jobs,
+        List<EndingSession> silent,
+        TopicUsage topics,
+        List<NameUse.Conflict> names) {
 
     private static final int MOST = 1_000;
 
@@ -39,6 +45,11 @@ public record ApplicationFacts(
                 .filter(ends -> !ends.session().holds().isEmpty() || !ends.session().candidacies().isEmpty())
                 .toList();
         return new ApplicationFacts(
-                waits, state.unavailable(awaited).locks(), state.jobs("", "", MOST), ending, state.topicUsage());
+                waits,
+                state.unavailable(awaited).locks(),
+                state.jobs("", "", MOST),
+                ending,
+                state.topicUsage(),
+                state.nameConflicts(MOST));
     }
 }

@@ -42,6 +42,7 @@ public final class ApplicationProblems {
                         .map(pause -> paused(pause, viewer))
                         .or(() -> job.newest().flatMap(run -> ended(job, run, viewer)))
                         .ifPresent(found::add));
+        found.addAll(NameProblems.of(facts.names(), viewer));
         if (100L * facts.topics().topics() >= (long) MANY_TOPICS * facts.topics().limit()) {
             found.add(manyTopics(facts.topics()));
         }

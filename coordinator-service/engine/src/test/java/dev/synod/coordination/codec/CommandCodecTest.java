@@ -12,6 +12,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -222,6 +223,9 @@ class CommandCodecTest {
                 new Golden(
                         new Command.ClaimRun(BILL, Instant.EPOCH, SESSION, "", 1, Command.Overlap.REFUSED),
                         "01 17 04 62696c6c 0000000000000000 00 09 62696c6c696e672d30 9208 00 01 00"),
+                new Golden(
+                        new Command.UseNames(SESSION, List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "hot"))),
+                        "01 28 09 62696c6c696e672d30 9208 01 03 04 62696c6c 03 686f74"),
                 new Golden(new Command.PauseJob(BILL, "hot", "anna"), "01 1d 04 62696c6c 03 686f74 04 616e6e61"),
                 new Golden(new Command.ResumeJob(BILL, "anna"), "01 1e 04 62696c6c 04 616e6e61"),
                 new Golden(

@@ -8,6 +8,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
@@ -82,6 +83,8 @@ final class HeapMeasurement {
         kinds.put("claimed run", (all, i) -> all.claim(i));
         kinds.put("paused job", (all, i) ->
                 all.say(new Command.PauseJob(new JobName("job-" + i), "no paper since " + i, "anna")));
+        kinds.put("used name", (all, i) -> all.say(new Command.UseNames(
+                all.session(i), List.of(new NameUse(NameUse.Kind.JOB, "job-" + i, "application-" + i)))));
         kinds.put("cursor", (all, i) -> all.say(new Command.PutCursor(
                 new TopicName("topic-" + i % 100), new ConsumerName("consumer-" + i), 0, Command.Rewind.IGNORED)));
         kinds.put("event", (all, i) -> all.publish(ORDERS, i, "{}"));

@@ -13,6 +13,7 @@ import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.LockView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.name.FencingToken;
@@ -47,6 +48,8 @@ final class NaiveCoordination {
     /** In the order of asking; no token while it waits. */
     final List<AHold> holds = new ArrayList<>();
     private final Map<LockName, LockEntry.Delay> delays = new LinkedHashMap<>();
+    /** The granted uses of names, also those of sessions that have ended. */
+    private final List<NameUse.By> uses = new ArrayList<>();
     final NaiveElections elections = new NaiveElections(this);
     final NaiveMany many = new NaiveMany(this);
     final NaiveRuns runs = new NaiveRuns(this);
@@ -103,6 +106,7 @@ final class NaiveCoordination {
             case Command.ReleaseMany release -> many.release(release);
             case Command.LeaveMany leave -> many.leave(leave);
             case Command.OfJob ofJob -> runs.apply(ofJob);
+            case Command.UseNames use -> refused(new InSession(use.session())).orElseGet(() -> use(use));
             case Command.Publish publish -> throw new IllegalArgumentException("for NaiveEvents: " + publish);
             case Command.PutCursor put -> throw new IllegalArgumentException("for NaiveEvents: " + put);
             case Command.ForgetCursor forget -> throw new IllegalArgumentException("for NaiveEvents: " + forget);
@@ -116,6 +120,22 @@ final class NaiveCoordination {
             case Command.Forced forced -> throw new IllegalArgumentException("for NaiveEvents: " + forced);
             case Command.ByCaller asked -> throw new IllegalArgumentException("for NaiveEvents: " + asked);
         };
+    }
+
+    private Outcome use(Command.UseNames asked) {
+        var refusals = new ArrayList<Outcome>();
+        for (NameUse use : asked.uses()) {
+            var wanted = new NameUse.By(asked.session(), use);
+            uses.removeIf(by -> by.session().equals(asked.session()) && NameUse.BY_NAME.compare(by.use(), use) == 0);
+            uses.stream()
+                    .filter(by -> session(by.session()).isPresent())
+                    .filter(by -> NameUse.BY_NAME.compare(by.use(), use) == 0 && !by.use().equals(use))
+                    .min(Comparator.comparing(by -> by.session().opened()))
+                    .ifPresentOrElse(
+                            first -> refusals.add(new Outcome.NameInUse(new NameUse.Conflict(wanted, first))),
+                            () -> uses.add(wanted));
+        }
+        return refusals.isEmpty() ? done() : refusals.getFirst();
     }
 
     boolean mayBreak(LockName lock, Optional<FencingToken> token) {

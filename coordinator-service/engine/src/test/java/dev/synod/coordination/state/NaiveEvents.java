@@ -160,6 +160,7 @@ final class NaiveEvents {
             case Command.AcquireMany acquire -> Optional.of(acquire.owner());
             case Command.EnterElection enter -> Optional.of(enter.owner());
             case Command.ClaimRun claim -> Optional.of(new Owner.InSession(claim.session()));
+            case Command.UseNames use -> Optional.of(new Owner.InSession(use.session()));
             case Command.Publish publish -> Optional.of(new Owner.InSession(publish.session()));
             case Command other -> Optional.empty();
         };
@@ -236,6 +237,7 @@ final class NaiveEvents {
                             .map(hold -> hold.session());
             case Command.ReleaseMany release -> naive.many.hold(release.hold()).map(hold -> hold.session());
             case Command.ClaimRun claim -> Optional.of(claim.session());
+            case Command.UseNames use -> Optional.of(use.session());
             case Command.FinishRun finish -> naive.runs.run(finish.job(), finish.firing())
                     .filter(run -> run.state() instanceof RunView.State.Claimed && run.token().equals(finish.token()))
                     .map(RunView::session);

@@ -5,6 +5,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.AttemptId;
@@ -126,7 +127,7 @@ final class RandomCommands {
     }
 
     private Command fresh() {
-        return switch (random.nextInt(42)) {
+        return switch (random.nextInt(44)) {
             case 0, 1, 2 -> new Command.OpenSession(one(PROCESSES), ttl(), metadata(), key());
             case 3 -> new Command.CloseSession(session());
             case 4 -> new Command.ExpireSession(session());
@@ -150,6 +151,7 @@ final class RandomCommands {
                     one(List.of(Command.Overlap.values())));
             case 24 -> random.nextInt(4) == 0 ? ofJob(one(JOBS)) : finish();
             case 25, 26, 27, 28, 29, 30, 31, 32, 33 -> events.draw(session(), now);
+            case 42, 43 -> new Command.UseNames(session(), uses());
             default -> new Command.Acquire(
                     one(LOCKS), one(HOLDS), owner(), mode(), lockDelay(), waiting(), attempt());
         };
@@ -163,6 +165,13 @@ final class RandomCommands {
         List<MultiHoldView.Share> some =
                 shares.isEmpty() ? List.of(new MultiHoldView.Share(one(LOCKS), LockMode.SHARED)) : shares;
         return new Command.AcquireMany(one(HOLDS), owner(), some, lockDelay(), waiting(), attempt());
+    }
+
+    private List<NameUse> uses() {
+        var kinds = List.of(NameUse.Kind.values());
+        return IntStream.range(0, random.nextInt(4))
+                .mapToObj(i -> new NameUse(one(kinds), JOBS.get(random.nextInt(2)).text(), "value" + random.nextInt(2)))
+                .toList();
     }
 
     private Command ofJob(JobName job) {

@@ -70,6 +70,7 @@ public final class ElectionModel implements Model<ElectionState> {
             case Command.ReleaseMany release -> List.of(state);
             case Command.LeaveMany leave -> List.of(state);
             case Command.OfJob ofJob -> List.of(state);
+            case Command.UseNames use -> List.of(state);
             case Command.Publish publish -> List.of(state);
             case Command.PutCursor put -> List.of(state);
             case Command.ForgetCursor forget -> List.of(state);

@@ -86,6 +86,7 @@ public final class LockModel implements Model<LocksState> {
             case Command.Withdraw withdraw -> List.of(state);
             case Command.TransferLead transfer -> List.of(state);
             case Command.OfJob ofJob -> List.of(state);
+            case Command.UseNames use -> List.of(state);
             case Command.Publish publish -> List.of(state);
             case Command.PutCursor put -> List.of(state);
             case Command.ForgetCursor forget -> List.of(state);

@@ -37,6 +37,7 @@ import dev.synod.server.security.LocalRequestFilter;
 import dev.synod.service.ElectionService;
 import dev.synod.service.ExplanationService;
 import dev.synod.service.LockService;
+import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RunService;
@@ -98,6 +99,7 @@ import tools.jackson.databind.type.LogicalType;
 @Import({
     LockService.class,
     SessionService.class,
+    NameService.class,
     ElectionService.class,
     SessionController.class,
     HoldController.class,

@@ -5,6 +5,7 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -15,6 +16,7 @@ import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
+import dev.synod.service.NameService;
 import dev.synod.service.Result;
 import dev.synod.service.SessionService;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,10 +35,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class SessionController {
 
     private final SessionService sessions;
+    private final NameService names;
     private final RequestContexts contexts;
 
-    SessionController(SessionService sessions, RequestContexts contexts) {
+    SessionController(SessionService sessions, NameService names, RequestContexts contexts) {
         this.sessions = sessions;
+        this.names = names;
         this.contexts = contexts;
     }
 
@@ -87,6 +91,28 @@ class SessionController {
             @RequestBody(required = false) @Nullable EmptyRequest body,
             HttpServletRequest request) {
         return sessions.keepAlive(session, contexts.of(request));
+    }
+
+    @PostMapping(path = "/{session}/names", consumes = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.SYNOD_CONTEXT)
+    @RequiresRight(value = Operation.OPEN_SESSIONS, forceable = true)
+    @ApiOperation(
+            description = "Says what a session means by some names, until it ends: whose job, election or lock each is,"
+                    + " or which schedule a job has. A use is refused while another session has a different value."
+                    + " Each is decided by itself, and the answer names the first that is refused. Ask before the"
+                    + " session's first claim, candidate or hold. Each name needs the right that these need. A repeated"
+                    + " request changes nothing.",
+            status = 204,
+            problems = {
+                ProblemType.NAME_IN_USE,
+                ProblemType.NOT_UPGRADED,
+                ProblemType.NO_SUCH_SESSION,
+                ProblemType.SESSION_EXPIRED,
+                ProblemType.TOO_MANY_REQUESTS
+            })
+    Result<Result.Done> useNames(
+            @PathVariable String session, @RequestBody UseNamesRequest body, HttpServletRequest request) {
+        return names.use(session, body, contexts.knowing(request));
     }
 
     @DeleteMapping("/{session}")

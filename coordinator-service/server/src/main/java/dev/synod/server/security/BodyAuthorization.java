@@ -14,6 +14,7 @@ import dev.synod.api.SessionInRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UpgradeRequest;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.CursorRequest;
 import jakarta.servlet.http.HttpServletRequest;
@@ -98,12 +99,24 @@ final class BodyAuthorization extends RequestBodyAdviceAdapter {
             }
             case CandidateRequest entry -> owner(caller, entry.session(), entry.process(), entry.open());
             case ClaimRequest claim -> owner(caller, claim.session(), Optional.empty(), claim.open());
+            case UseNamesRequest using -> using.uses().orElse(List.of()).stream()
+                    .filter(Objects::nonNull)
+                    .forEach(use -> use.name().ifPresent(name -> Authorization.require(caller, toUse(use), name)));
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));
             case OutcomeRequest _, EmptyRequest _, CursorRequest _, CompareStampsRequest _, TransferLeadRequest _ -> {}
             case PauseRequest _, AddMemberRequest _, TransferPresidencyRequest _, FoundRequest _, UpgradeRequest _ -> {}
             default -> throw new IllegalStateException("unknown type of request body: " + body.getClass());
         }
+    }
+
+    /** A caller that may work under a name may say what it means. An unknown kind is refused later, as invalid. */
+    private static Operation toUse(UseNamesRequest.Use use) {
+        return switch (use.kind().orElse("")) {
+            case "election" -> Operation.STAND_IN_ELECTIONS;
+            case "lock" -> Operation.ACQUIRE_LOCKS;
+            default -> Operation.RUN_JOBS;
+        };
     }
 
     private static void owner(

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -55,6 +56,9 @@ class OthersSessionsTest {
             entry(
                     "POST /v1/sessions/{session}/keep-alive",
                     List.of(Attempt.of("/v1/sessions/{session}/keep-alive", "", 200))),
+            entry(
+                    "POST /v1/sessions/{session}/names",
+                    List.of(Attempt.of("/v1/sessions/{session}/names", uses("job", "{name}"), 204))),
             entry(
                     "PUT /v1/locks/{lock}/holds/{hold}",
                     List.of(Attempt.of("/v1/locks/{name}.b/holds/b", "{\"session\":\"{session}\"}", 200))),
@@ -186,6 +190,10 @@ class OthersSessionsTest {
         return text.replace("{name}", name).replace("{session}", session).replace("{token}", token);
     }
 
+    private static String uses(String kind, String name) {
+        return "{\"uses\":[{\"kind\":\"" + kind + "\",\"name\":\"" + name + "\",\"value\":\"billing\"}]}";
+    }
+
     static Stream<Arguments> attempts() {
         return TABLE.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -204,6 +212,17 @@ class OthersSessionsTest {
             }
         });
         return endpoints;
+    }
+
+    /** Otherwise a caller could keep an application from its job. */
+    @ParameterizedTest
+    @CsvSource({"job, jobs:run", "schedule, jobs:run", "election, elections:stand", "lock, locks:acquire"})
+    void aNameIsUsedOnlyWithTheRightToWorkUnderIt(String kind, String right) {
+        var path = "/v1/sessions/{session}/names";
+
+        assertThat(call(OWNER, "POST", path, uses(kind, "theirs")).is(ProblemType.FORBIDDEN).text("right"))
+                .isEqualTo(right + ":theirs");
+        call(OWNER, "POST", path, uses(kind, "{name}")).is(204);
     }
 
     @Test

@@ -33,6 +33,7 @@ import dev.synod.api.SessionPage;
 import dev.synod.api.Subject;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Waits;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
@@ -164,6 +165,10 @@ final class Examples {
                     new JobPage(
                             List.of(new Job(RUN.job(), 7, Optional.of(RUN), Optional.of(PAUSE))), Optional.empty())),
             Map.entry(JobPause.class, PAUSE),
+            Map.entry(
+                    UseNamesRequest.class,
+                    new UseNamesRequest(Optional.of(List.of(new UseNamesRequest.Use(
+                            Optional.of("job"), Optional.of("cleanup"), Optional.of("billing")))))),
             Map.entry(PauseRequest.class, new PauseRequest(Optional.of(PAUSE.reason()))),
             Map.entry(
                     ClaimRequest.class,
@@ -236,6 +241,8 @@ final class Examples {
             case ALREADY_CLAIMED -> Map.of("run", RUN);
             case JOB_PAUSED -> new TreeMap<>(Map.of(
                     "reason", PAUSE.reason(), "by", PAUSE.by(), "pausedPosition", PAUSE.pausedPosition()));
+            case NAME_IN_USE -> new TreeMap<>(
+                    Map.of("kind", "job", "name", "cleanup", "value", "billing", "session", BILLING));
             case TRIMMED -> Map.of("firstSequence", 413);
             case TOO_LARGE -> Map.of("limit", 1_048_576);
             case FORBIDDEN -> Map.of("right", "locks:acquire:ledger");
