@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.api.setting.SettingValues;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
@@ -61,7 +62,13 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException if it is none, or negative
      */
     Duration duration(String attribute, String text, Method method) {
-        var resolved = constant(text, method);
+        var resolved = constant(text, method).strip();
+        if (SettingValues.lacksUnit(resolved)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has " + attribute + " = '" + text + "', a number without a unit",
+                    "Write " + resolved + "s for seconds, or " + resolved + "ms for milliseconds.");
+        }
         try {
             var duration = DurationStyle.detectAndParse(resolved);
             if (!duration.isNegative()) {

@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the Synod client.
  *
  * @param mode Where the coordinator runs.
- * @param endpoints Comma-separated list of coordinators. Requests go to the first. If one does not answer, they
- *     go to the next, and stay there.
+ * @param endpoints Nodes of one cluster, as URLs or as host:port, which means https if there is an ssl-bundle.
+ *     Requests go to the first. If one does not answer, they go to the next, and stay there.
  * @param process Name of this process in sessions. If not set: spring.application.name, the host name
  *     and the process id.
  * @param ttl How long the cluster keeps this process's session, and its locks and leads, without hearing from it.
@@ -53,6 +53,9 @@ public record SynodProperties(
     /** An address whose host is a plain name, with the underscores that Docker Compose and Swarm put there. */
     private static final Pattern PARTS = Pattern.compile("https?://(?<host>[A-Za-z0-9._-]+)(:[0-9]+)?(/.*)?");
 
+    /** An address without a scheme needs its port: a text without both may be the token, put there by mistake. */
+    private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[[0-9a-fA-F:]+]):[0-9]+/?");
+
     /** As the cluster allows it. */
     private static final Pattern PROCESS = Pattern.compile("(?!synod\\.)[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
 
@@ -71,6 +74,11 @@ public record SynodProperties(
                     "synod.client.endpoints is empty",
                     "Set it to at least one coordinator, such as http://localhost:7171, or remove the setting.");
         }
+        var scheme = sslBundle == null ? "http://" : "https://";
+        endpoints = endpoints.stream()
+                .map(String::strip)
+                .map(text -> HOST_AND_PORT.matcher(text).matches() ? scheme + text : text)
+                .toList();
         endpoints.forEach(endpoint -> requireValidPort(address(endpoint)));
         if (process != null && !PROCESS.matcher(process).matches()) {
             throw new InvalidSettingException(
@@ -87,7 +95,6 @@ public record SynodProperties(
             throw new InvalidSettingException(
                     "synod.client.token and synod.client.token-file are both set", "Remove one of them.");
         }
-        endpoints = List.copyOf(endpoints);
         startTimeout = Timers.finite(startTimeout);
         leaderWait = Timers.finite(leaderWait);
         drainTimeout = Timers.finite(drainTimeout);
@@ -102,8 +109,7 @@ public record SynodProperties(
      * Reads one endpoint. The messages do not quote a text that is no address, as Spring's would: it may contain a
      * password, or be the token itself, put there by mistake.
      */
-    private static URI address(String written) {
-        var text = written.strip();
+    private static URI address(String text) {
         var setting = "synod.client.endpoints contains ";
         if (text.contains("@") || text.contains("?") || text.contains("#")) {
             throw new InvalidSettingException(

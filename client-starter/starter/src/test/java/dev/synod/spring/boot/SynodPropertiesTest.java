@@ -38,7 +38,8 @@ class SynodPropertiesTest {
 
     /** As Docker Compose and Swarm name services. */
     @ParameterizedTest
-    @ValueSource(strings = {"http://stack_synod:7171", "https://stack_synod", "http://stack_synod/v"})
+    @ValueSource(
+            strings = {"http://stack_synod:7171", "stack_synod:7171", "https://stack_synod", "http://stack_synod/v"})
     void aHostNameWithAnUnderscoreIsRefusedWithARemedy(String endpoint) {
         assertThatThrownBy(() -> at(endpoint))
                 .isInstanceOfSatisfying(InvalidSettingException.class, refused -> assertThat(refused.remedy())
@@ -48,7 +49,7 @@ class SynodPropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"localhost:7171", "localhost", "ftp://localhost:7171", "http://", "http:localhost", ""})
+    @ValueSource(strings = {"localhost", "ftp://localhost:7171", "http://", "http:localhost", ""})
     void aTextThatIsNoAddressIsRefused(String endpoint) {
         assertThatThrownBy(() -> at(endpoint))
                 .isInstanceOf(InvalidSettingException.class)

@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -208,8 +209,8 @@ public class RestConfiguration {
     @Bean
     FilterRegistrationBean<LocalRequestFilter> localRequests(
             JsonMapper mapper, ServerProperties server, Environment environment) {
-        var registration = new FilterRegistrationBean<>(
-                new LocalRequestFilter(mapper, environment.getProperty("synod.security.hosts", "")));
+        var hosts = Binder.get(environment).bind("synod.security.hosts", String[].class).orElse(new String[0]);
+        var registration = new FilterRegistrationBean<>(new LocalRequestFilter(mapper, String.join(",", hosts)));
         registration.setOrder(Ordered.HIGHEST_PRECEDENCE + 5);
         registration.setEnabled(server.getAddress() != null
                 && server.getAddress().isLoopbackAddress()

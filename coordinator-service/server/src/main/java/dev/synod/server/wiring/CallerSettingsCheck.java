@@ -17,6 +17,7 @@ final class CallerSettingsCheck {
 
     /** @throws InvalidServerSettingException which names the remedy */
     static void refuseWrong(SynodServerProperties.Security security, Environment environment) {
+        security.hosts().forEach(CallerSettingsCheck::refuseAddress);
         if (security.callers() != null) {
             refusePrefix(environment.getProperty(PREFIX, ""));
             refuseUselessKey(environment);
@@ -46,6 +47,14 @@ final class CallerSettingsCheck {
         }
         if (!key.contains(":")) {
             throw new InvalidServerSettingException(JWT + "." + KEY + " is " + key + ". Write file:" + key);
+        }
+    }
+
+    /** No request would match such a name. */
+    private static void refuseAddress(String host) {
+        if (!host.strip().matches("[\\w.-]*|\\[[0-9a-fA-F:]+]")) {
+            throw new InvalidServerSettingException("synod.security.hosts contains '" + host + "'. Write names"
+                    + " without scheme and port, such as synod.example.com, and separate them by commas");
         }
     }
 }

@@ -39,7 +39,7 @@ public record MemberAddresses(SortedMap<NodeId, PeerAddress> addresses) {
     public static MemberAddresses parse(String text) {
         var addresses = new TreeMap<NodeId, PeerAddress>();
         var nodes = new HashMap<PeerAddress, NodeId>();
-        for (var part : text.split(",", -1)) {
+        for (var part : text.strip().replaceFirst(",$", "").split(",", -1)) {
             var member = member(part.strip());
             if (addresses.put(member.getKey(), member.getValue()) != null) {
                 throw new InvalidServerSettingException(

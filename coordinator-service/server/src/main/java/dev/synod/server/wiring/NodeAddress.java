@@ -19,7 +19,8 @@ record NodeAddress(
     private static final String FORM = "1=host:7172,2=host:7172,3=host:7172";
 
     static NodeAddress of(NodeConfiguration.Role role, SynodServerProperties properties, String hostName) {
-        var written = Optional.ofNullable(properties.cluster().members()).map(MemberAddresses::parse);
+        var written = Optional.ofNullable(properties.cluster().members())
+                .map(members -> MemberAddresses.parse(String.join(",", members)));
         return switch (role) {
             case OBSERVER -> observer(properties, hostName, written);
             case VOTER -> written.map(members -> voter(properties, hostName, members))

@@ -33,7 +33,7 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
     }
 
     static NodeConfiguration read(ConfigurableEnvironment environment, String hostName) {
-        new UnknownSettingCheck().refuseUnknown(environment);
+        ServerSettingsCheck.apply(environment, textBinder(environment));
         var binder = textBinder(environment);
         // Spring reads these settings in many places, and some of its errors name neither the setting nor its value.
         binder.bind("server.port", Integer.class);

@@ -3,6 +3,7 @@ package dev.synod.server.wiring;
 import dev.synod.server.security.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -50,7 +51,7 @@ public record SynodServerProperties(
      * @param members the members that a new cluster starts with, as {@code 1=host:7172,2=host:7172,3=host:7172}; a
      *     cluster of one if missing. For an observer, or a node that joins later: the nodes that it contacts first
      */
-    public record Cluster(@DefaultValue("synod") String id, @Nullable String members) {}
+    public record Cluster(@DefaultValue("synod") String id, @Nullable List<String> members) {}
 
     /**
      * Connections between nodes.
@@ -116,7 +117,7 @@ public record SynodServerProperties(
      *     {@code callers}, it refuses requests for other hosts and from web pages of other hosts
      */
     public record Security(
-            @Nullable Path callers, @DefaultValue("false") boolean open, @Nullable String hosts) {}
+            @Nullable Path callers, @DefaultValue("false") boolean open, @DefaultValue List<String> hosts) {}
 
     /**
      * The audit log: one line of JSON for each request of the API, with the caller, its address, the operation and
@@ -129,14 +130,14 @@ public record SynodServerProperties(
      * @param age after which time an old file is deleted
      */
     public record Audit(
-            @Nullable String file,
+            @Nullable Path file,
             @DefaultValue("true") boolean reads,
             @DefaultValue("100MB") DataSize size,
             @DefaultValue("90d") Duration age) {
 
         AuditSettings settings(Optional<Path> directory, boolean hasCallers) {
             var usual = directory.filter(there -> hasCallers).map(there -> there.resolve("audit/audit.jsonl"));
-            var written = file == null ? usual : Optional.of(file).filter(path -> !path.equals("none")).map(Path::of);
+            var written = file == null ? usual : Optional.of(file).filter(path -> !path.equals(Path.of("none")));
             return new AuditSettings(written, reads, size, age);
         }
     }

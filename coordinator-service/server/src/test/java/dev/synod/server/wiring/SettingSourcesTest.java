@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -78,13 +79,7 @@ class SettingSourcesTest {
                 "SYNOD_SECURITY_CALLERS", "SYNOD_PORT", "SYNOD_SERVICE_HOST", "SYNOD_PORT_7171_TCP", "SYNOD_PEERS_PORT"
             })
     void variablesAreNotCheckedLikeArguments(String name) {
-        var environment = new StandardEnvironment();
-        var source = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-        environment
-                .getPropertySources()
-                .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, "x")));
-
-        assertThatCode(() -> read(environment)).doesNotThrowAnyException();
+        assertThatCode(() -> read(variables(name, "x"))).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -132,6 +127,112 @@ class SettingSourcesTest {
 
         write("synod/archive/url", "h2\n");
         assertThat(AotContext.shape(configTree())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SYNOD_MEMBERS, synod.cluster.members",
+        "SYNOD_MEMBER, synod.cluster.members",
+        "SYNOD_DATA_DIR, synod.node.data-dir",
+        "SYNOD_CALLERS, synod.security.callers",
+        "SYNOD_SECURTY_CALLERS, synod.security.callers",
+        "SYNOD__NODE__ID, synod.node.id",
+        "SINOD_NODE_ID, synod.node.id",
+        "SYNOD_ID, synod.cluster.id or synod.node.id"
+    })
+    void aVariableThatMissesASettingIsRefused(String variable, String meant) {
+        assertThatThrownBy(() -> read(variables(variable, "1")))
+                .hasMessage(variable + " is not a setting of this version. Did you mean " + meant + "?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"SYNOD_URL", "SYNOD_TOKEN", "SYNOD_JAVA", "SYNOD_JDKS", "SYNOD_FOOTPRINT", "SYNOD_CLIENT_TTL"})
+    void variablesOfOtherProgramsAreLeftAlone(String variable) {
+        assertThatCode(() -> read(variables(variable, "1"))).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aVariableThatAPlaceholderNamesIsUsed() {
+        var environment = variables("SYNOD_DATA_DIR", "/data");
+        environment.getPropertySources()
+                .addFirst(new SimpleCommandLinePropertySource("--synod.node.data-dir=${SYNOD_DATA_DIR}"));
+
+        assertThat(read(environment).directory()).isEqualTo(Path.of("/data"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "synod:\nsecurity:\n  callers: c.yaml",
+                "synod:\n  security:\n  callers: c.yaml",
+                "synod:\n  cluster.id: a\nlogging.level.root: info\nsecurity:\n  callers: c.yaml",
+                "spring:\n  synod:\n    security:\n      callers: c.yaml",
+                "callers: c.yaml"
+            })
+    void aLineWithTheWrongIndentationIsRefused(String yaml) throws IOException {
+        var environment = yaml(yaml);
+
+        assertThatThrownBy(() -> read(environment)).hasMessageContaining("Did you mean synod.security.callers?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\n  - 1=a:7172\n  - 2=b:7172\n  - 3=c_1:7172",
+                " '1=a:7172, 2=b:7172, 3=c_1:7172, '",
+                " >\n  1=a:7172,\n  2=b:7172,\n  3=c_1:7172\n"
+            })
+    void membersAreAListInAnySpelling(String members) throws IOException {
+        var plan = read(yaml("synod.security.open: true\nsynod.node.id: 1\nsynod.cluster.members:" + members));
+
+        assertThat(plan.members().texts().values()).containsExactly("a:7172", "b:7172", "c_1:7172");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            ignoreLeadingAndTrailingWhitespace = false,
+            value = {
+                "SYNOD_EVENTS_BYTES_PER_TOPIC|64|synod.events.bytes-per-topic is 64, without a unit. Write 64B, 64KB",
+                "SYNOD_AUDIT_AGE|90|synod.audit.age is 90, without a unit",
+                "SYNOD_NODE_DATADIR|''|synod.node.data-dir is empty",
+                "SYNOD_NODE_DATADIR|state |synod.node.data-dir has a blank",
+                "SYNOD_NODE_DATADIR|\"state\"|synod.node.data-dir has quotes",
+                "SYNOD_NODE_DATADIR|~/state|synod.node.data-dir has a ~",
+                "SYNOD_NODE_DATADIR|${STATE}/1|synod.node.data-dir has a placeholder",
+                "SYNOD_AUDIT_FILE|a.jsonl # here|synod.audit.file has a comment",
+                "SYNOD_SECURITY_CALLERS|''|synod.security.callers is empty",
+                "SYNOD_SECURITY_HOSTS|https://synod.example|synod.security.hosts contains 'https://synod.example'",
+                "SYNOD_CLUSTER_MEMBERS|''|synod.cluster.members: the member ''"
+            })
+    void aValueThatWouldBeMisreadIsRefused(String variable, String value, String sentence) {
+        assertThatThrownBy(() -> read(variables(variable, value)))
+                .isInstanceOf(InvalidServerSettingException.class)
+                .hasMessageStartingWith(sentence);
+    }
+
+    @Test
+    void blanksAroundAValueAreDropped() {
+        assertThat(read(variables("SYNOD_CLUSTER_ID", " billing\r")).clusterId()).isEqualTo("billing");
+        assertThat(read(variables("SYNOD_CONSENSUS_PATIENCE", "2s ")).settings().patience()).hasSeconds(2);
+    }
+
+    private StandardEnvironment yaml(String text) throws IOException {
+        write("settings.yaml", text);
+        var environment = arguments("--spring.config.import=file:" + tree.resolve("settings.yaml"));
+        ConfigDataEnvironmentPostProcessor.applyTo(environment);
+        return environment;
+    }
+
+    private static StandardEnvironment variables(String name, String value) {
+        var environment = new StandardEnvironment();
+        var source = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment
+                .getPropertySources()
+                .replace(source, new SystemEnvironmentPropertySource(source, Map.of(name, value)));
+        ConfigurationPropertySources.attach(environment);
+        return environment;
     }
 
     private void write(String name, String content) throws IOException {
