@@ -35,8 +35,7 @@ import org.springframework.kafka.listener.RecordInterceptor;
  * that is registered later has only what its factory and the application give it.
  *
  * <p>{@code synod.client.context.hosts} does not apply here, since a record does not have its sender's address; the
- * brokers decide who may write to a topic. If the application shares topics with untrusted senders, set
- * {@code synod.client.context.enabled=false}.
+ * brokers decide who may write to a topic. So this needs {@code synod.client.context.kafka=true}.
  */
 final class KafkaFactoryCustomizer extends PhasedLifecycle implements BeanPostProcessor {
 

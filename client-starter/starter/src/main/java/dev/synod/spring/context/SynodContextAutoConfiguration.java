@@ -71,6 +71,7 @@ public final class SynodContextAutoConfiguration {
     /** For Kafka records. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(AbstractKafkaListenerContainerFactory.class)
+    @ConditionalOnBooleanProperty("synod.client.context.kafka")
     static class OfKafka {
 
         @Bean

@@ -61,6 +61,11 @@ class ContextClientsTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     }
 
+    @Test
+    void kafkaRecordsCarryNoContextUnlessThatIsSet() {
+        runner.run(context -> assertThat(context).doesNotHaveBean(KafkaFactoryCustomizer.class));
+    }
+
     @BeforeEach
     void serve() {
         server.createContext("/", exchange -> {

@@ -54,6 +54,7 @@ import org.springframework.util.backoff.FixedBackOff;
         classes = KafkaContextTest.Shop.class,
         webEnvironment = WebEnvironment.NONE,
         properties = {
+            "synod.client.context.kafka=true",
             "spring.kafka.consumer.group-id=shop",
             "spring.kafka.consumer.auto-offset-reset=earliest",
             "spring.kafka.producer.properties.interceptor.classes="
