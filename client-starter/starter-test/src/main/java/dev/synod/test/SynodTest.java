@@ -22,8 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Applications with different configurations have different clusters. If they share a database, the fencing tokens
  * and cursors of one do not fit the other: "Tests" in the reference says what to do.
  *
- * <p>In a slice, such as {@code @WebMvcTest}, Synod's annotations have no effect unless the test imports Synod's
- * auto-configuration, as the reference shows.
+ * <p>In a slice, such as {@code @WebMvcTest}, Synod's annotations work in the beans that the slice loads.
  *
  * <p>Without Spring, each test gets an empty cluster of its own.
  */

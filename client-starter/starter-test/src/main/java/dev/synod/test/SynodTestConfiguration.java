@@ -28,7 +28,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** Replaces the starter's client, clock and threads by those of the test's cluster. */
 @Configuration(proxyBeanMethods = false)
-@Import(SynodTestConfiguration.LastConfigurer.class)
+@Import({SynodTestConfiguration.LastConfigurer.class, SynodInSlices.class})
 class SynodTestConfiguration {
 
     @Bean

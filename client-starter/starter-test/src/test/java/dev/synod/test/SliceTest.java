@@ -3,20 +3,16 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.boot.SynodAutoConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.test.context.ContextConfiguration;
 
-/** A test slice with the imports that "Tests" in the reference names. */
+/** A test slice has Synod without further imports. */
 @SynodTest
 @JsonTest
-@ImportAutoConfiguration({AopAutoConfiguration.class, SynodAutoConfiguration.class})
 @ContextConfiguration(classes = SliceTest.Reports.class)
 @Timeout(60)
 class SliceTest {
