@@ -6,7 +6,8 @@ import dev.synod.client.LockUnavailableException;
 public enum Otherwise {
     /**
      * It does nothing. It returns null, an empty Optional, or a stage or publisher that completes without a value. In
-     * Kotlin, declare a nullable return type if a caller uses the result.
+     * Kotlin, declare a nullable return type if a caller uses the result. A method that answers web requests fails
+     * instead, and a message listener is refused at the start.
      */
     SKIP,
     /** It throws {@link NotLeaderException} or {@link LockUnavailableException}. */

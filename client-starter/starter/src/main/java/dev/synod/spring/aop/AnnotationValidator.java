@@ -174,6 +174,7 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
             }
             if (annotations.contains(OncePerCluster.class)) {
                 requireNotRetried(method, bean, target);
+                FrameworkCalls.requireNoScheduledRequest(method);
                 advice.jobs().calledOn(method, bean, target);
             }
         });
@@ -190,6 +191,7 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
     }
 
     private static void requireOverridable(Method method) {
+        FrameworkCalls.requireNoFactory(method);
         var modifiers = method.getModifiers();
         var unseen = Modifier.isPrivate(modifiers) ? "private"
                 : Modifier.isStatic(modifiers) ? "static" : Modifier.isFinal(modifiers) ? "final" : "";

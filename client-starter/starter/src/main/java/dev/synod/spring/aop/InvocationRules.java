@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
@@ -15,7 +16,8 @@ record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, 
 
     LeaseInvocation guard(Method method, Class<?> target, LeaseSource source) {
         var end = CallEnd.of(method, target);
-        if (otherwise == Otherwise.SKIP && !end.canBeSkipped()) {
+        var refused = FrameworkCalls.otherwise(method, target, otherwise, lease == Leadership.class);
+        if (refused == Otherwise.SKIP && !end.canBeSkipped()) {
             throw new MisusedAnnotationException(
                     method,
                     "returns " + method.getReturnType().getSimpleName()
@@ -45,7 +47,7 @@ record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, 
                 method,
                 source,
                 end,
-                otherwise,
+                refused,
                 fallbackOf(method, target),
                 whenLost,
                 parameterOf(method, lease),

@@ -1,22 +1,29 @@
 package dev.synod.spring.boot;
 
+import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockUnavailableException;
+import dev.synod.client.SynodException;
+import dev.synod.spring.NotLeaderException;
+import dev.synod.spring.fence.StaleFencingTokenException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Configures the answer to a web request that needs a lock which is not free, and checks the web settings. */
+/** Configures the answers to web requests that Synod has not let run or commit, and checks the web settings. */
 @AutoConfiguration(after = {SynodAutoConfiguration.class, SynodFenceAutoConfiguration.class})
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnWebApplication
@@ -43,8 +50,8 @@ public final class SynodWebAutoConfiguration {
     }
 
     /**
-     * Answers 409, with servlets and with WebFlux. Handlers of the application come first, since Spring keeps the order
-     * in which handlers without an order were defined.
+     * Answers 409 or 503, with servlets and with WebFlux. Handlers of the application come first, since Spring keeps
+     * the order in which handlers without an order were defined.
      */
     @RestControllerAdvice
     static class LockExceptionHandler {
@@ -55,5 +62,42 @@ public final class SynodWebAutoConfiguration {
             return ProblemDetail.forStatusAndDetail(
                     HttpStatus.CONFLICT, "Another request or job works on the same now. Try again later.");
         }
+
+        @ExceptionHandler(LeaseLostException.class)
+        ProblemDetail lost() {
+            return takenOver();
+        }
+
+        @ExceptionHandler({NotLeaderException.class, SynodException.Unavailable.class})
+        ResponseEntity<ProblemDetail> notNow() {
+            return unavailable("This instance cannot do that now. Try again later.");
+        }
+
+        @ExceptionHandler(SynodException.UnknownOutcome.class)
+        ResponseEntity<ProblemDetail> unknown() {
+            return unavailable("This instance could not finish the request. A part of it may have had an effect.");
+        }
+
+        private static ResponseEntity<ProblemDetail> unavailable(String detail) {
+            return ResponseEntity.of(ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, detail))
+                    .header(HttpHeaders.RETRY_AFTER, "1")
+                    .build();
+        }
+    }
+
+    /** Apart from the other handlers, since its exception needs spring-tx. */
+    @RestControllerAdvice
+    @ConditionalOnClass(name = "org.springframework.dao.DataAccessException")
+    static class StaleTokenHandler {
+
+        @ExceptionHandler(StaleFencingTokenException.class)
+        ProblemDetail stale() {
+            return takenOver();
+        }
+    }
+
+    private static ProblemDetail takenOver() {
+        return ProblemDetail.forStatusAndDetail(
+                HttpStatus.CONFLICT, "Another request or job has taken over this work. Try again later.");
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +39,12 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.ResponseEntity;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.MessageListener;
 import org.springframework.resilience.annotation.RetryAnnotationBeanPostProcessor;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.web.bind.annotation.PostMapping;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -78,6 +82,12 @@ class MisuseTest {
                 of(NoFallback.class, NoFallback::new, "has otherwise = FALL_BACK, but no fallback"),
                 of(OtherFallback.class, OtherFallback::new, "has the fallback instead()"),
                 of(NoDuration.class, NoDuration::new, "has waitAtMost = 'soon'"),
+                of(NoUnit.class, NoUnit::new, "has waitAtMost = '5', a number without a unit"),
+                of(LedFactory.class, LedFactory::new, "is a @Bean method"),
+                of(LedListener.class, LedListener::new, "is a message listener"),
+                of(LedInterface.class, LedInterface::new, "is a message listener"),
+                of(SkippingListener.class, SkippingListener::new, "is a message listener"),
+                of(ScheduledRequest.class, ScheduledRequest::new, "answers web requests and is @Scheduled"),
                 of(NoPermits.class, NoPermits::new, "permits is 3"),
                 of(LongDelay.class, LongDelay::new, "the lock delay is PT2M"),
                 of(NoLimit.class, NoLimit::new, "has limit = 0"),
@@ -265,6 +275,45 @@ class MisuseTest {
     static class NoDuration {
         @DistributedLock(name = "payout", waitAtMost = "soon")
         public void run() {}
+    }
+
+    static class NoUnit {
+        @DistributedLock(name = "a", waitAtMost = "5")
+        public void work() {}
+    }
+
+    static class LedFactory {
+        @Bean
+        @LeaderOnly("seed")
+        public Runnable seed() {
+            return () -> {};
+        }
+    }
+
+    static class LedListener {
+        @KafkaListener(topics = "payments")
+        @KafkaListener(topics = "refunds")
+        @LeaderOnly(value = "payments", otherwise = Otherwise.FAIL)
+        public void book(String payment) {}
+    }
+
+    static class LedInterface implements MessageListener<String, String> {
+        @Override
+        @LeaderOnly("payments")
+        public void onMessage(ConsumerRecord<String, String> payment) {}
+    }
+
+    static class SkippingListener {
+        @KafkaListener(topics = "payments")
+        @DistributedLock(name = "payments", otherwise = Otherwise.SKIP)
+        public void book(String payment) {}
+    }
+
+    static class ScheduledRequest {
+        @PostMapping("/settle")
+        @Scheduled(cron = "0 0 0 * * *")
+        @OncePerCluster
+        public void settle() {}
     }
 
     static class NoPermits {

@@ -2,12 +2,18 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockUnavailableException;
-import dev.synod.client.Locks;
+import dev.synod.client.SynodException;
 import dev.synod.spring.DistributedLock;
+import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.Otherwise;
+import dev.synod.spring.fence.StaleFencingTokenException;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -20,6 +26,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -30,7 +37,7 @@ import org.springframework.web.reactive.config.EnableWebFlux;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 import reactor.core.publisher.Mono;
 
-/** A web request that needs a lock which another process has is answered with 409. */
+/** A web request whose lock another process has is answered with 409, and one that may not run with 503. */
 class WebConflictTest {
 
     private final FakeCluster cluster = new FakeCluster();
@@ -60,6 +67,16 @@ class WebConflictTest {
                 answer -> answer.expectStatus().isEqualTo(HttpStatus.LOCKED));
     }
 
+    @ParameterizedTest
+    @CsvSource({"/skipped, 409", "/stale, 409", "/lost, 409", "/led, 503", "/led-mono, 503", "/no-majority, 503"})
+    void aRequestThatWasNotDoneIsNoSuccessAndNoDefect(String path, int status) {
+        Check check = answer -> answer.expectStatus().isEqualTo(status)
+                .expectBody(String.class)
+                .value(body -> assertThat(body).contains("Try again").doesNotContain("anna"));
+        run(new WebApplicationContextRunner().withUserConfiguration(Servlets.class), path, check);
+        run(new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class), path, check);
+    }
+
     private void assertConflict(WebTestClient.ResponseSpec answer) {
         answer.expectStatus().isEqualTo(HttpStatus.CONFLICT)
                 .expectHeader().contentType(MediaType.APPLICATION_PROBLEM_JSON)
@@ -76,7 +93,7 @@ class WebConflictTest {
         cluster.tryAcquire("account-anna", Duration.ZERO);
         application
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
-                .withBean(Locks.class, () -> cluster)
+                .withBean(FakeCluster.class, () -> cluster)
                 .withBean(Accounts.class)
                 .withConfiguration(AutoConfigurations.of(
                         AopAutoConfiguration.class, SynodAutoConfiguration.class, SynodWebAutoConfiguration.class))
@@ -112,6 +129,37 @@ class WebConflictTest {
         @DistributedLock(name = "account-anna", waitAtMost = "0s")
         public String value() {
             return "done";
+        }
+
+        @GetMapping("/skipped")
+        @DistributedLock(name = "account-anna", waitAtMost = "0s", otherwise = Otherwise.SKIP)
+        public void skipped() {}
+
+        @GetMapping("/led")
+        @LeaderOnly("anna")
+        public void led() {}
+
+        @GetMapping("/led-mono")
+        @LeaderOnly("anna")
+        public Mono<String> ledMono() {
+            return Mono.just("done");
+        }
+
+        @GetMapping("/stale")
+        public void stale() throws ReflectiveOperationException {
+            throw ReflectionUtils.accessibleConstructor(
+                            StaleFencingTokenException.class, String.class, long.class, OptionalLong.class)
+                    .newInstance("anna", 1L, OptionalLong.of(2));
+        }
+
+        @GetMapping("/lost")
+        public void lost() {
+            throw new LeaseLostException("anna", 1);
+        }
+
+        @GetMapping("/no-majority")
+        public void noMajority() {
+            throw new SynodException.Unavailable("no quorum for anna");
         }
 
         @GetMapping("/stage")
