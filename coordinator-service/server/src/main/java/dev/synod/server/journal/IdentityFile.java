@@ -18,8 +18,11 @@ import java.util.zip.CRC32C;
  */
 record IdentityFile(int format, Identity identity, long birth, Stage stage) {
 
-    /** The layout that this program writes and reads. */
+    /** The layout that this program writes and reads. The next one is 3, since {@link #EARLY_FORMAT} is taken. */
     static final int FORMAT = 1;
+
+    /** The layout of the build d9be332, which came before release 0.1.0. */
+    private static final int EARLY_FORMAT = 2;
 
     private static final String CHECKSUM = "checksum=";
     private static final int LINES = 6;
@@ -70,6 +73,12 @@ record IdentityFile(int format, Identity identity, long birth, Stage stage) {
 
     private static IdentityFile read(List<String> values, Path path) {
         int format = Integer.parseInt(values.getFirst());
+        if (format == EARLY_FORMAT) {
+            throw new JournalRefusedException("synod.node.data-dir=" + path.getParent() + " was written by a build from"
+                    + " before release 0.1.0, such as d9be332, and this version cannot open it. Start that"
+                    + " build on it, and run synod snapshot. Then give that file to synod restore of this version, with"
+                    + " a new directory");
+        }
         if (format > FORMAT) {
             throw new JournalRefusedException("synod.node.data-dir=" + path.getParent() + " has format " + format
                     + " of a newer version of Synod; this version reads up to " + FORMAT

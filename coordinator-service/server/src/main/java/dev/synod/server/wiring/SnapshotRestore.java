@@ -97,7 +97,7 @@ public final class SnapshotRestore implements SnapshotTools {
 
     private static SnapshotContents read(byte[] snapshot, String what, String remedy) throws Refusal {
         try {
-            return SnapshotCodec.decode(snapshot, FeatureLevel.NEWEST);
+            return EarlyBackup.convert(snapshot).orElseGet(() -> SnapshotCodec.decode(snapshot, FeatureLevel.NEWEST));
         } catch (IllegalArgumentException notWhole) {
             throw new Refusal(what + " cannot be used: " + notWhole.getMessage() + ". " + remedy, notWhole);
         }

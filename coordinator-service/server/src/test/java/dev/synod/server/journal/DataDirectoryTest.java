@@ -199,14 +199,14 @@ class DataDirectoryTest {
         desk.write(List.of(promise(1)));
         String text = new String(desk.disk().content(IDENTITY_FILE), StandardCharsets.UTF_8);
         String newer = text.substring(0, text.lastIndexOf("checksum="))
-                .replace("format=1\n", "format=2\nshape=round\n");
+                .replace("format=1\n", "format=3\nshape=round\n");
         CRC32C crc = new CRC32C();
         crc.update(newer.getBytes(StandardCharsets.UTF_8));
         newer += "checksum=" + Long.toHexString(crc.getValue()) + "\n";
         desk.disk().put(IDENTITY_FILE, newer.getBytes(StandardCharsets.UTF_8));
         assertRefused(
                 desk::open,
-                "synod.node.data-dir=" + DIRECTORY + " has format 2 of a newer version of Synod; this version reads up"
+                "synod.node.data-dir=" + DIRECTORY + " has format 3 of a newer version of Synod; this version reads up"
                         + " to 1",
                 "Start the newer version, or set synod.node.data-dir to another directory");
     }
