@@ -1,10 +1,8 @@
 package dev.synod.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
 import dev.synod.client.SynodSession;
 import java.time.Duration;
@@ -49,13 +47,13 @@ class RestartedShopTest {
     /** Otherwise the stop waits in real time for threads that stand still. */
     @Test
     void whomATestLeftPausedGivesEverythingBackWhenSpringStopsIt(SynodControl synod) {
-        context.getBean(Locks.class).acquire("ledger", Duration.ZERO);
+        assertThat(shop.report()).isEqualTo("reported");
         synod.pause();
 
         context.pause();
 
         try {
-            assertThatCode(() -> synod.otherTakesLock("ledger").close()).doesNotThrowAnyException();
+            assertThat(synod.client().election("reports", 0, Duration.ZERO).candidates()).isEmpty();
         } finally {
             synod.resume();
             context.restart();

@@ -7,6 +7,7 @@ import dev.synod.client.Locks;
 import dev.synod.client.SynodSession;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
+import dev.synod.spring.WhenLost;
 import dev.synod.spring.boot.PhasedLifecycle;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -58,29 +59,43 @@ class TasksAtShutdownTest {
         assertThat(session.state()).isEqualTo(SynodSession.State.CLOSED);
     }
 
-    @Test
-    void aCallThatOutlastsTheDrainLosesItsLockBeforeSpringWaitsForIt() {
+    /** An executor that awaits its termination waits only when it is destroyed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTaskThatOutlastsTheDrainKeepsItsLockAndCanStillSell(boolean awaitsTermination) {
         var application = start("10ms");
-        var session = application.getBean(SynodSession.class);
-        var unused = application.getBean(Till.class).count();
-        var state = application.getBean(Tasks.class).stops.thenApply(now -> session.state());
+        var tasks = application.getBean(Tasks.class);
+        tasks.setWaitForTasksToCompleteOnShutdown(awaitsTermination);
+        tasks.setAwaitTerminationSeconds(20);
+        var till = application.getBean(Till.class);
+        var locks = application.getBean(Locks.class);
+        var isLocked = new CompletableFuture<Boolean>();
+        var task = tasks.begin(() -> {
+            try (var door = locks.acquire("door", Duration.ZERO)) {
+                isLocked.complete(true);
+                till.sell((awaitsTermination ? tasks.isDestroyed : tasks.stops).join());
+                return door.isValid();
+            }
+        });
+        isLocked.join();
 
         application.close();
 
-        assertThat(state).isCompletedWithValue(SynodSession.State.CLOSED);
+        assertThat(task).isCompletedWithValue(true);
     }
 
     /** Spring would wait for 30 s, and then Kubernetes kills the process. */
     @Test
-    void aTaskThatWorksUntilItsLockIsLostEndsAfterTheDrainTimeout() {
+    void aCallThatAsksForItIsInterruptedAfterTheDrainTimeout() {
         var application = start("10ms");
-        var lost = new CompletableFuture<Boolean>();
-        application.getBean(Locks.class).acquire("door", Duration.ZERO).onLost(() -> lost.complete(true));
-        var task = application.getBean(Tasks.class).begin(() -> lost.get(20, TimeUnit.SECONDS));
+        var till = application.getBean(Till.class);
+        var isLocked = new CompletableFuture<Boolean>();
+        var task = application.getBean(Tasks.class).begin(() -> till.guard(isLocked));
+        isLocked.join();
 
         application.close();
 
-        assertThat(task.join()).isTrue();
+        assertThat(task).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(InterruptedException.class);
     }
 
     static class Till {
@@ -91,18 +106,20 @@ class TasksAtShutdownTest {
             return article;
         }
 
-        @DistributedLock(name = "till")
-        public CompletableFuture<String> count() {
-            return new CompletableFuture<>();
+        @DistributedLock(name = "door", whenLost = WhenLost.INTERRUPT)
+        public String guard(CompletableFuture<Boolean> isLocked) throws Exception {
+            isLocked.complete(true);
+            return new CompletableFuture<String>().get(20, TimeUnit.SECONDS);
         }
     }
 
-    /** Tells of the two moments at which a shutdown waits for its tasks. */
+    /** Tells of the moments at which a shutdown waits for its tasks. */
     @SuppressWarnings("serial")
     static final class Tasks extends ThreadPoolTaskExecutor {
 
         final CompletableFuture<String> stops = new CompletableFuture<>();
         final CompletableFuture<String> isAwaited = new CompletableFuture<>();
+        final CompletableFuture<String> isDestroyed = new CompletableFuture<>();
 
         <T> CompletableFuture<T> begin(Callable<T> task) {
             var begun = new CompletableFuture<Boolean>();
@@ -112,6 +129,12 @@ class TasksAtShutdownTest {
             });
             begun.join();
             return result;
+        }
+
+        @Override
+        public void destroy() {
+            isDestroyed.complete("apple");
+            super.destroy();
         }
 
         @Override

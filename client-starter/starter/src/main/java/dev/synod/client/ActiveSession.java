@@ -5,9 +5,15 @@ import dev.synod.client.SynodSession.Tenure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One session from its opening to its end, by this process's clock, with the leases that belong to it. */
 class ActiveSession {
@@ -24,8 +30,20 @@ class ActiveSession {
     /** The requests with outcomes of runs that Synod has not confirmed. */
     private final Map<SessionLease, Runnable> outcomes = new ConcurrentHashMap<>();
 
+    /** The leases that are over in this process, but under which work may still run. */
+    private final Set<SessionLease> unfinished = new LinkedHashSet<>();
+
+    /** The locks with a delay that were lost when the session ended. A release would skip the delay. */
+    private List<SessionLease> delayed = List.of();
+
+    /** Held while leases are being lost, so that {@link #work} sees the actions that their loss has begun. */
+    private final Object losing = new Object();
+
+    /** Present if the process is leaving. Tells whether the calling thread does work that is running already. */
+    private volatile Optional<BooleanSupplier> closing = Optional.empty();
+
     private boolean hasEnded;
-    private boolean hadLockDelay;
+    private boolean hasExpired;
     private volatile boolean isRestored;
 
     /** Read without a lock. It moves backwards only when the session ends. */
@@ -82,9 +100,30 @@ class ActiveSession {
         return true;
     }
 
-    /** Adds a lease to this session. Returns false if the session is over. */
+    /** Adds a lease to this session. Returns false if the session is over, or closing for this thread. */
     synchronized boolean admit(SessionLease lease) {
-        return !hasEnded && isAlive() && leases.putIfAbsent(lease, timers.nanos()) == null;
+        return !hasEnded && isAlive() && isOpen() && leases.putIfAbsent(lease, timers.nanos()) == null;
+    }
+
+    /** From now on, only threads for which {@code isAtWork} is true get leases. */
+    synchronized void beginClosing(BooleanSupplier isAtWork) {
+        closing = Optional.of(isAtWork);
+    }
+
+    boolean isClosing() {
+        return closing.isPresent();
+    }
+
+    private boolean isOpen() {
+        var isAtWork = closing;
+        return isAtWork.isEmpty() || isAtWork.get().getAsBoolean();
+    }
+
+    /** Throws if the session is closing, unless this thread does work that is running already. */
+    void requireOpen() {
+        if (!isOpen()) {
+            throw new SynodException.Unavailable("this process is shutting down, and begins no new work");
+        }
     }
 
     /** The leases that are neither lost nor released. */
@@ -108,24 +147,100 @@ class ActiveSession {
 
     /** Ends the session. All its leases are lost. */
     void end() {
-        List<SessionLease> lost;
-        synchronized (this) {
-            if (hasEnded) {
-                return;
+        synchronized (losing) {
+            List<SessionLease> lost;
+            synchronized (this) {
+                if (hasEnded) {
+                    return;
+                }
+                hasEnded = true;
+                long now = timers.nanos();
+                deadline = deadline - now > 0 ? now : deadline;
+                lost = new ArrayList<>(leases.keySet());
+                lost.forEach(this::keepFor);
+                leases.clear();
+                delayed = lost.stream().filter(SessionLease::hasLockDelay).toList();
             }
-            hasEnded = true;
-            long now = timers.nanos();
-            deadline = deadline - now > 0 ? now : deadline;
-            lost = new ArrayList<>(leases.keySet());
-            leases.clear();
-            hadLockDelay = lost.stream().anyMatch(SessionLease::hasLockDelay);
+            lost.forEach(lease -> lease.lose("the session " + session + " has ended"));
         }
-        lost.forEach(lease -> lease.lose("the session " + session + " has ended"));
+    }
+
+    /** Notes that the cluster no longer has this session, so that it protects no work. */
+    void markExpired() {
+        synchronized (this) {
+            hasExpired = true;
+            unfinished.clear();
+        }
+        end();
+    }
+
+    /** Keeps the session in the cluster for the work under this lease, although the lease is over or about to be. */
+    synchronized void keepFor(SessionLease lease) {
+        if (!hasExpired && !isRestored) {
+            unfinished.add(lease);
+        }
+    }
+
+    synchronized boolean isKeptFor(SessionLease lease) {
+        return unfinished.contains(lease) && !isRestored;
+    }
+
+    /** Notes that the work under this lease has ended. */
+    synchronized void finished(SessionLease lease) {
+        unfinished.remove(lease);
+    }
+
+    /** The leases under which work runs, valid or not. In a closing session, the others are lost first. */
+    List<SessionLease> work() {
+        synchronized (losing) {
+            for (var lease : leases()) {
+                if (isClosing() && !lease.isInUse()) {
+                    keepFor(lease);
+                    lease.lose("this process is shutting down");
+                }
+            }
+            var work = new ArrayList<SessionLease>();
+            for (var lease : all()) {
+                if (lease.isInUse() || lease.hasCallbacks()) {
+                    work.add(lease);
+                } else {
+                    finished(lease);
+                }
+            }
+            return work;
+        }
+    }
+
+    /** Whether work runs that does not end with the loss of its lease. */
+    boolean isInUse() {
+        return work().stream().anyMatch(SessionLease::isInUse);
+    }
+
+    private synchronized List<SessionLease> all() {
+        return Stream.concat(leases.keySet().stream(), unfinished.stream()).distinct().toList();
+    }
+
+    /** Returns the requests that remove from Synod's answer what protects no work. */
+    List<Runnable> surplus(Session answer, SynodClient client) {
+        boolean mayStillAcquire = isAlive();
+        var needed = new ArrayList<>(all());
+        synchronized (this) {
+            needed.addAll(delayed);
+        }
+        Predicate<String> isNeeded = name -> needed.stream().anyMatch(lease -> lease.restsOn(name));
+        var removals = new ArrayList<Runnable>();
+        if (!mayStillAcquire) {
+            removals.addAll(late.releases(answer, client, isNeeded));
+        }
+        answer.candidacies().stream()
+                .filter(idle -> !isNeeded.test(idle.candidate()))
+                .forEach(idle -> removals.add(() -> client.withdraw(idle.election(), idle.candidate())));
+        return removals;
     }
 
     /** Whether a lock with a delay was lost when the session ended. */
     synchronized boolean hadLockDelay() {
-        return hadLockDelay;
+        return !delayed.isEmpty();
     }
 
     void markRestored() {

@@ -1,6 +1,7 @@
 package dev.synod.client;
 
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The elections in which this process is a candidate. */
@@ -49,6 +50,16 @@ public interface Elections {
 
         /** Calls the listener each time this process begins to lead, and now if it already leads. */
         void onGranted(Consumer<Leadership> listener);
+
+        /**
+         * Tells the candidacy when work runs under its leads. While {@code isAtWork} is true, this process does not
+         * free the lead for others: not after an outage of Synod, not at a shutdown, and not after {@link #withdraw}.
+         * Make it true before you check {@link #leadership}. It is asked in other threads, and must not block.
+         *
+         * <p>After an outage and at a shutdown, running listeners of {@link #onGranted} and running actions of
+         * {@link Lease#onLost} count as work too.
+         */
+        default void keepLeadWhile(BooleanSupplier isAtWork) {}
 
         /** Gives up the lead and leaves the election, until {@link #standAgain}. */
         void withdraw();

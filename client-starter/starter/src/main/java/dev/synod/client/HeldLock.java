@@ -1,9 +1,13 @@
 package dev.synod.client;
 
 /**
- * A lock, or several acquired together, that this process holds until it calls {@link #close} or its session ends. If
- * an operator breaks the lock, this process notices it with the next keep-alive, after at most a third of the TTL. The
- * lock's fencing token is invalid at once.
+ * A lock, or several acquired together, that this process holds until it calls {@link #close} or its session ends.
+ *
+ * <p>Close it even if it is lost. Until then, the process takes its work to be running, and keeps the lock from others
+ * as long as the cluster has its session: after an outage of Synod, and at a shutdown.
+ *
+ * <p>If an operator breaks the lock, this process notices it with the next keep-alive, after at most a third of the
+ * TTL. The lock's fencing token is invalid at once.
  */
 public interface HeldLock extends Lease, AutoCloseable {
 

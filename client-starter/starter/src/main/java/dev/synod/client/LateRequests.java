@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Finds the holds and candidates of one session that this process has given up. A request that was delayed, for example
@@ -55,18 +56,24 @@ final class LateRequests {
 
     /** Returns the requests that remove from Synod's answer what this process has given up. */
     synchronized List<Runnable> removals(Session session, SynodClient client) {
-        var removals = new ArrayList<Runnable>();
-        var found = new HashSet<String>();
-        for (var held : session.holds()) {
-            if (held.hold().startsWith(prefix) && !holdsInUse.contains(held.hold()) && found.add(held.hold())) {
-                // The answer does not say whether the hold is of one lock or of several.
-                removals.add(() -> client.release(held.lock(), held.hold()));
-                removals.add(() -> client.releaseAll(held.hold()));
-            }
-        }
+        var removals = new ArrayList<>(releases(session, client, holdsInUse::contains));
         session.candidacies().stream()
                 .filter(withdrawn::contains)
                 .forEach(late -> removals.add(() -> client.withdraw(late.election(), late.candidate())));
         return removals;
+    }
+
+    /** Returns the requests that release the holds from here in Synod's answer, except the needed ones. */
+    List<Runnable> releases(Session session, SynodClient client, Predicate<String> isNeeded) {
+        var releases = new ArrayList<Runnable>();
+        var found = new HashSet<String>();
+        for (var held : session.holds()) {
+            if (held.hold().startsWith(prefix) && !isNeeded.test(held.hold()) && found.add(held.hold())) {
+                // The answer does not say whether the hold is of one lock or of several.
+                releases.add(() -> client.release(held.lock(), held.hold()));
+                releases.add(() -> client.releaseAll(held.hold()));
+            }
+        }
+        return releases;
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.client;
 
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,8 @@ public final class MachineTimers implements Timers, AutoCloseable {
         daemon.setDaemon(true);
         return daemon;
     });
+
+    private volatile Executor closing = Runnable::run;
 
     public MachineTimers() {
         thread.setRemoveOnCancelPolicy(true);
@@ -34,9 +37,14 @@ public final class MachineTimers implements Timers, AutoCloseable {
         }
     }
 
+    /** Lets {@code later} decide when a {@link #close} takes effect. */
+    public void closeBy(Executor later) {
+        closing = later;
+    }
+
     /** Cancels all tasks. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        closing.execute(thread::shutdownNow);
     }
 }

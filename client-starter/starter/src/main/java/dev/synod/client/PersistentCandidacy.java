@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private static final Logger LOG = LoggerFactory.getLogger(PersistentCandidacy.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
     /** A name has at most 200 characters. */
     private static final int LONGEST_PROCESS = 190;
@@ -35,6 +39,10 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
     private Optional<Attempt> attempt = Optional.empty();
     private volatile boolean isWithdrawn;
+    private final List<BooleanSupplier> work = new CopyOnWriteArrayList<>();
+
+    /** The candidate that has withdrawn in this process, but leads in the cluster until its work has ended. */
+    private volatile Optional<Attempt> leaving = Optional.empty();
 
     /** The last refusal or Error in the log, which is repeated only if it changes. */
     private volatile String refusal = "";
@@ -60,14 +68,50 @@ final class PersistentCandidacy implements Elections.Candidacy {
     /** The leader as reported in one session. After the session's end, this is out of date. */
     private record Heard(ActiveSession active, Optional<String> leader) {}
 
-    private static final class Lead extends SessionLease implements Leadership {
-        Lead(ActiveSession active, String election, long term, Executor losses) {
-            super(active, election, term, losses);
+    private final class Lead extends SessionLease implements Leadership {
+
+        private final String candidate;
+        private final Callbacks callbacks;
+
+        Lead(Attempt mine, long term, Callbacks callbacks) {
+            super(mine.active, election, term, action -> losses.execute(callbacks.counted(action)));
+            candidate = mine.candidate;
+            this.callbacks = callbacks;
         }
 
         @Override
         String loss() {
             return "no longer leads " + name();
+        }
+
+        @Override
+        boolean restsOn(String name) {
+            return candidate.equals(name);
+        }
+
+        @Override
+        boolean isInUse() {
+            return work.stream().anyMatch(BooleanSupplier::getAsBoolean);
+        }
+
+        @Override
+        boolean hasCallbacks() {
+            return callbacks.pending.get() > 0;
+        }
+    }
+
+    /** The listeners and actions of one lead that are due or running. */
+    private record Callbacks(AtomicInteger pending) {
+
+        Runnable counted(Runnable callback) {
+            pending.incrementAndGet();
+            return () -> {
+                try {
+                    callback.run();
+                } finally {
+                    pending.decrementAndGet();
+                }
+            };
         }
     }
 
@@ -122,23 +166,58 @@ final class PersistentCandidacy implements Elections.Candidacy {
     @Override
     public synchronized void onGranted(Consumer<Leadership> listener) {
         listeners.add(listener);
-        leadership().ifPresent(now -> tell(listener, now));
+        lead.filter(Lead::isValid).ifPresent(now -> tell(listener, now));
+    }
+
+    @Override
+    public void keepLeadWhile(BooleanSupplier isAtWork) {
+        work.add(isAtWork);
     }
 
     @Override
     public void withdraw() {
         Optional<Attempt> last;
+        Optional<Lead> used;
         synchronized (this) {
             isWithdrawn = true;
             last = attempt;
             attempt = Optional.empty();
             heard = Optional.empty();
-            lead.filter(SessionLease::giveBack)
-                    .ifPresent(given -> LOG.info(given.loss() + ": this process has left the election"));
+            used = lead.filter(this::giveUp);
+            if (used.isPresent()) {
+                leaving = last;
+            }
             end();
             decided();
         }
-        last.ifPresent(this::withdraw);
+        last.ifPresent(mine -> used.ifPresentOrElse(given -> withdrawAfter(given, mine), () -> withdraw(mine)));
+    }
+
+    /** Ends the lead in this process. Returns whether work still runs under it. */
+    private boolean giveUp(Lead given) {
+        given.session().keepFor(given);
+        if (given.giveBack()) {
+            LOG.info(given.loss() + ": this process has left the election");
+        }
+        if (given.isInUse()) {
+            return true;
+        }
+        given.session().finished(given);
+        return false;
+    }
+
+    /** If the session ends first, its closer withdraws the candidate. */
+    private void withdrawAfter(Lead given, Attempt last) {
+        if (last.active.isAlive()) {
+            if (given.isInUse()) {
+                context.timers.after(LOOK_AGAIN, () -> context.executor.execute(() -> withdrawAfter(given, last)));
+                return;
+            }
+            last.active.finished(given);
+            withdraw(last);
+        }
+        leaving = Optional.empty();
+        context.executor.execute(this::standIn);
     }
 
     @Override
@@ -164,8 +243,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private void standIn() {
         Attempt begun;
         synchronized (this) {
-            var living = context.keeper.living();
-            if (isWithdrawn || living.isEmpty() || attempt.map(Attempt::active).equals(living)) {
+            var living = context.keeper.living().filter(active -> !active.isClosing());
+            if (isWithdrawn || leaving.isPresent() || living.isEmpty() || attempt.map(Attempt::active).equals(living)) {
                 return;
             }
             begun = new Attempt(living.get(), newCandidate(living.get()));
@@ -234,7 +313,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
 
     /** Withdraws a candidate again: its request to stand may have arrived after the first withdrawal. */
     private void afterwards(Attempt mine) {
-        if (mine.active.isAlive()) {
+        if (mine.active.isAlive() && leaving.filter(mine::equals).isEmpty()) {
             withdraw(mine);
         }
     }
@@ -318,7 +397,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
         }
         lead.ifPresent(lost -> lost.lose("it was elected again"));
         end();
-        var begun = new Lead(mine.active, election, term, losses);
+        var begun = new Lead(mine, term, new Callbacks(new AtomicInteger()));
         if (mine.active.admit(begun)) {
             lead = Optional.of(begun);
             shown = Optional.of(begun);
@@ -334,7 +413,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
     }
 
     /** Reports a new lead after all earlier losses. Losses do not wait for listeners that work while they lead. */
-    private void tell(Consumer<Leadership> listener, Leadership granted) {
-        losses.execute(() -> grants.execute(SerialExecutor.guarded(() -> listener.accept(granted))));
+    private void tell(Consumer<Leadership> listener, Lead granted) {
+        var telling = granted.callbacks.counted(SerialExecutor.guarded(() -> listener.accept(granted)));
+        losses.execute(() -> grants.execute(telling));
     }
 }

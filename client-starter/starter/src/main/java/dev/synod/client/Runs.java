@@ -30,7 +30,11 @@ public interface Runs {
      */
     record ClaimOptions(String job, Instant firing, int maxAttempts, boolean overlap) {}
 
-    /** A run that this process has claimed and not yet finished. */
+    /**
+     * A run that this process has claimed and not yet finished. Finish or abandon it even if it is lost: until then,
+     * the process keeps others from repeating it, if it can. The outcome of a lost run is still reported, unless the
+     * cluster has ended its session. Then the report throws {@link LeaseLostException}.
+     */
     interface ClaimedRun extends Lease {
 
         Instant firing();
@@ -50,5 +54,11 @@ public interface Runs {
         default void skipped(String detail) {
             succeeded();
         }
+
+        /**
+         * Ends the work without an outcome, so that the run can be claimed again when the session has ended. Does
+         * nothing if the run is finished.
+         */
+        default void abandon() {}
     }
 }

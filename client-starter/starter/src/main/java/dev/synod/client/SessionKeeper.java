@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ import org.slf4j.event.Level;
  *
  * <p>The TTL counts from the time at which the last successful keep-alive was sent, less a margin. So the session
  * always ends in this process before it ends in the cluster.
+ *
+ * <p>The process never frees what protects its own running work. If the cluster still has a session that is lost or
+ * closed here, the keeper keeps it there until the work under its leases has ended.
  */
 public class SessionKeeper implements SynodSession, AutoCloseable {
 
@@ -42,12 +47,14 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     private final Timers timers;
     private final Executor executor;
     private final SessionSettings settings;
-    private final SessionCloser closer;
     private final PauseDetector pauses;
     private final SerialExecutor notifier;
     private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> openings = new CopyOnWriteArrayList<>();
     private final Object lock = new Object();
+
+    /** For the sessions that are lost or closing, until they are closed. */
+    private final Map<ActiveSession, SessionCloser> closers = new ConcurrentHashMap<>();
 
     private volatile Optional<ActiveSession> active = Optional.empty();
     private volatile State state = State.CONNECTING;
@@ -73,7 +80,6 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         this.timers = timers;
         this.executor = executor;
         this.settings = settings;
-        closer = new SessionCloser(client, executor);
         notifier = new SerialExecutor(executor);
         pauses = new PauseDetector(timers, Duration.ofMillis(500));
         pauses.onPause(length -> look());
@@ -186,6 +192,9 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             if (now.isPresent()) {
                 return now.get();
             }
+            active.filter(ActiveSession::isClosing).ifPresent(last -> {
+                throw new SynodException.Unavailable("this process has closed its session");
+            });
             openFirst();
             waiting = opened.copy();
         }
@@ -213,12 +222,15 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
 
     /** Called if Synod says that the session has ended. */
     void ended(ActiveSession over) {
-        over.end();
+        over.markExpired();
         look();
     }
 
     /** A restored cluster may know the session, but not what it has released, read or published since the backup. */
     private void endIfRestored(long position) {
+        closers.keySet().stream()
+                .filter(kept -> Generations.isLater(position, kept.openedPosition()))
+                .forEach(ActiveSession::markRestored);
         var now = active;
         if (now.isPresent() && Generations.isLater(position, now.get().openedPosition())) {
             LOG.warn("the cluster was restored from a backup, so the session {} is given up", now.get().session());
@@ -277,7 +289,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         var begun = live(session, deadline(sent));
         synchronized (lock) {
             if (!isWanted(wanted)) {
-                executor.execute(() -> closer.close(session.id()));
+                executor.execute(() -> SessionCloser.close(client, session.id()));
                 return;
             }
             confirmed = sent;
@@ -286,6 +298,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             tell(State.SAFE);
         }
         wanted.complete(begun);
+        for (var closer : closers.values()) {
+            if (closer.session().session().equals(begun.session())) { // a cluster that was installed again
+                closer.session().markRestored();
+            }
+            executor.execute(() -> closer.ask(true));
+        }
         openings.forEach(executor::execute);
         look();
         keepAliveAfter(begun, sent + settings.ttl().toNanos() / 3);
@@ -401,16 +419,30 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 watch = Optional.of(timers.after(Duration.ofNanos(Math.max(1, next)), this::look));
                 return;
             }
+            if (over.isClosing()) {
+                executor.execute(this::close);
+                return;
+            }
             active = Optional.empty();
             wanted = new CompletableFuture<>();
             opened = wanted;
             tell(State.EXPIRED);
         }
         over.end();
-        if (!over.isRestored()) { // after a restore, holders may still count on the rest of the TTL
-            executor.execute(() -> closer.closeLost(over, wanted));
-        }
+        var closer = closerOf(over);
+        executor.execute(() -> closer.ask(false));
         executor.execute(() -> open(wanted, FIRST_PAUSE));
+    }
+
+    private SessionCloser closerOf(ActiveSession over) {
+        var closer = new SessionCloser(over, client, executor, settings.ttl().dividedBy(3));
+        var before = closers.putIfAbsent(over, closer);
+        if (before != null) {
+            return before;
+        }
+        var unused = closer.done().thenRun(() -> closers.remove(over));
+        closer.watch();
+        return closer;
     }
 
     private void tell(State now) {
@@ -426,7 +458,32 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         }
     }
 
-    /** Closes the session, which ends all its leases. Waits for Synod's answer no longer than the settings say. */
+    /**
+     * Closes the session as soon as no work runs under its leases, and does not wait for that work. Its leases stay
+     * valid meanwhile, and it can publish events. Everything else is freed at once.
+     *
+     * @param isAtWork whether the calling thread does such work; other threads get no more locks or runs
+     */
+    public void closeAfterWork(BooleanSupplier isAtWork) {
+        var last = living();
+        if (last.isEmpty()) {
+            close();
+            return;
+        }
+        last.get().beginClosing(isAtWork);
+        var closer = closerOf(last.get());
+        if (last.get().isInUse()) {
+            var unused = closer.done().thenRun(this::look);
+            executor.execute(() -> closer.ask(false));
+        } else {
+            close();
+        }
+    }
+
+    /**
+     * Ends the session in this process, so that all its leases are lost. Closes it in the cluster now, or when the work
+     * under them has ended. Does not wait for that work, and waits for Synod no longer than the settings say.
+     */
     @Override
     public void close() {
         Optional<ActiveSession> last;
@@ -443,24 +500,33 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             pauses.close();
         }
         waiting.completeExceptionally(new SynodException.Unavailable("this process has closed its session"));
-        last.ifPresent(this::farewell);
-    }
-
-    private void farewell(ActiveSession last) {
-        last.end();
-        if (last.hadLockDelay()) {
-            LOG.warn("a lock with a lockDelay is still held, so the session is left to expire; release it before");
-            if (last.outcomes().isEmpty()) {
-                return;
+        last.ifPresent(session -> {
+            if (!session.isClosing()) {
+                closerOf(session);
             }
-        }
+            session.end();
+        });
         try {
-            CompletableFuture.runAsync(() -> closer.reportAndClose(last), executor)
+            CompletableFuture.allOf(closers.values().stream().map(this::farewell).toArray(CompletableFuture<?>[]::new))
                     .get(settings.closeTimeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             LOG.debug("closing the session failed; it ends with its TTL", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns what {@link #close} waits for. That includes the listeners of a lead, which end with its loss. */
+    private CompletableFuture<?> farewell(SessionCloser closer) {
+        closer.session().beginClosing(() -> false);
+        closer.hurry();
+        var asked = CompletableFuture.runAsync(() -> closer.ask(true), executor);
+        return closer.session().isInUse() ? asked : closer.done();
+    }
+
+    /** Runs the action when no lost or closed session is kept for running work any more: now, if none is. */
+    public void afterWork(Runnable action) {
+        var kept = closers.values().stream().map(SessionCloser::done).toArray(CompletableFuture<?>[]::new);
+        var unused = CompletableFuture.allOf(kept).thenRun(action);
     }
 }

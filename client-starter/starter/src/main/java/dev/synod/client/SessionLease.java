@@ -58,6 +58,21 @@ class SessionLease implements Lease {
         return true;
     }
 
+    /** Whether the cluster knows this lease by the hold or the candidate with this name. */
+    boolean restsOn(String holdOrCandidate) {
+        return false;
+    }
+
+    /** Whether work runs under it. The holder of a lock or a run works until it gives that back. */
+    boolean isInUse() {
+        return true;
+    }
+
+    /** Whether listeners of its grant or its loss are running. They are expected to return once it is lost. */
+    boolean hasCallbacks() {
+        return false;
+    }
+
     boolean hasLockDelay() {
         return false;
     }

@@ -96,6 +96,7 @@ public final class SessionLocks implements Locks {
             Optional<Held> granted = Optional.empty();
             try {
                 var active = keeper.require(left(end));
+                active.requireOpen();
                 var acquiring = new Acquiring(wanted, active, isShortened ? timers.nanos() + turn.toNanos() : end);
                 granted = acquiring.granted();
                 if (granted.isPresent() || !acquiring.mayRepeat(end)) {
@@ -343,6 +344,7 @@ public final class SessionLocks implements Locks {
                 return Optional.of(held);
             }
             release().inBackground();
+            active.requireOpen();
             return Optional.empty();
         }
 
@@ -379,13 +381,21 @@ public final class SessionLocks implements Locks {
         }
 
         @Override
+        boolean restsOn(String hold) {
+            return acquired.hold.equals(hold);
+        }
+
+        @Override
         public void close() {
             if (hasLockDelay() && !session().isAlive()) {
-                keeper.ended(session()); // before its timer notices that. A release would skip the delay
+                session().end(); // before its timer notices that. A release would skip the delay
             } else if (giveBack()) {
                 acquired.release().now();
                 quota.giveBack();
+            } else if (session().isKeptFor(this)) {
+                acquired.release().inBackground(); // Synod may still be away
             }
+            session().finished(this);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,7 @@ public final class SessionRuns implements Runs {
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
         var active = session(claim);
+        active.requireOpen();
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
@@ -207,6 +209,7 @@ public final class SessionRuns implements Runs {
 
         private final Named named;
         private final int attempt;
+        private final AtomicBoolean isFinished = new AtomicBoolean();
 
         Mine(ActiveSession active, Named named, Run run) {
             super(active, named.job, run.fencingToken(), executor);
@@ -250,14 +253,33 @@ public final class SessionRuns implements Runs {
             return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         }
 
+        @Override
+        public void abandon() {
+            isFinished.set(true);
+            giveBack();
+            session().finished(this);
+        }
+
         private void finish(String outcome, Optional<String> detail) {
-            if (!giveBack()) {
+            if (isFinished.getAndSet(true)) {
+                throw new LeaseLostException(named.job, fencingToken());
+            }
+            if (session().isClosing() && (outcome.equals("failed") || Thread.currentThread().isInterrupted())) {
+                LOG.warn("the shutdown may have broken off the run {} of {}, so it is left to another process",
+                        named.firing, named.job);
+                abandon();
+                return;
+            }
+            session().keepFor(this); // or the session could be closed before the outcome is noted
+            boolean wasHeld = giveBack();
+            if (!wasHeld && !session().isKeptFor(this)) {
                 throw new LeaseLostException(named.job, fencingToken());
             }
             var request = new OutcomeRequest(Optional.of(fencingToken()), Optional.of(outcome), detail);
             var what = "the run " + named.firing + " of " + named.job;
             Runnable report = () -> tell(request);
             session().outcomes().put(this, report);
+            session().finished(this);
             new PersistentRelease(what, session(), executor, report).now().ifPresent(this::refuse);
         }
 

@@ -8,6 +8,7 @@ import dev.synod.client.SynodSession.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -125,7 +126,7 @@ class SessionKeeperTest {
     }
 
     @Test
-    void afterTheEndAnotherSessionIsOpenedAndTheOldOneClosed() {
+    void afterTheEndAnotherSessionIsOpenedAndTheOldOneClosedWhenItsWorkHasEnded() {
         var lease = lease();
         client.isSilent = true;
         timers.advance(Duration.ofSeconds(12));
@@ -134,7 +135,10 @@ class SessionKeeperTest {
         timers.advance(Duration.ofSeconds(4));
 
         assertThat(keeper.session()).contains("s2");
-        assertThat(client.asked).containsExactly("open s1", "close s1", "open s2", "close s1");
+        assertThat(client.asked).containsExactly("open s1", "open s2");
+        lease.session().finished(lease);
+        timers.advance(Duration.ofMillis(250));
+        assertThat(client.asked).containsExactly("open s1", "open s2", "close s1");
         assertThat(states).containsExactly(State.SAFE, State.JEOPARDY, State.EXPIRED, State.SAFE);
         assertThat(lease.isValid()).isFalse();
         assertThat(lost).hasSize(1);
@@ -152,6 +156,39 @@ class SessionKeeperTest {
 
         timers.run();
         assertThat(client.asked).containsExactly("open s1", "open s2");
+    }
+
+    @Test
+    void aLostSessionIsNotKeptForItsWorkInARestoredCluster() {
+        lease();
+        client.isSilent = true;
+        timers.advance(Duration.ofSeconds(12));
+        var isOver = new AtomicBoolean();
+        keeper.afterWork(() -> isOver.set(true));
+        assertThat(isOver).isFalse();
+
+        client.positions.accept(Generations.LENGTH + 9);
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(isOver).isTrue();
+        assertThat(client.asked).doesNotContain("close s1");
+    }
+
+    @Test
+    void aLostSessionIsNotKeptForItsWorkOnceTheClusterHasEndedIt() {
+        lease();
+        client.isSilent = true;
+        timers.advance(Duration.ofSeconds(12));
+        var isOver = new AtomicBoolean();
+        keeper.afterWork(() -> isOver.set(true));
+
+        client.keepAlives.add(() -> {
+            throw ScriptedClient.refused(ProblemType.SESSION_EXPIRED);
+        });
+        client.isSilent = false;
+        timers.advance(Duration.ofSeconds(4));
+
+        assertThat(isOver).isTrue();
     }
 
     /** As after the cluster was installed again. */
@@ -297,7 +334,7 @@ class SessionKeeperTest {
         keeper.start();
         timers.advance(Duration.ofMinutes(1));
 
-        assertThat(client.asked).containsExactly("open s1", "close s1", "open s2");
+        assertThat(client.asked).containsExactly("open s1", "open s2");
         assertThat(states).containsExactly(State.SAFE, State.JEOPARDY, State.EXPIRED, State.CLOSED, State.SAFE);
         assertThat(lease.isValid()).isFalse();
     }

@@ -386,11 +386,42 @@ class SessionRunsTest {
     void whoFinishesAfterTheSessionsEndIsToldThatTheRunIsLost() {
         client.runs.add(() -> run(Run.State.claimed));
         var claimed = claim().orElseThrow();
-        client.isSilent = true;
-        timers.advance(Duration.ofSeconds(10));
+        keeper.ended(keeper.require());
 
         assertThatThrownBy(claimed::succeeded).isInstanceOf(LeaseLostException.class);
         assertThat(client.asked).doesNotContain("finish succeeded");
+    }
+
+    @Test
+    void aLostRunThatEndsDuringTheOutageIsReportedAfterIt() {
+        client.runs.add(() -> run(Run.State.claimed));
+        var claimed = claim().orElseThrow();
+        client.isSilent = true;
+        timers.advance(Duration.ofSeconds(20));
+
+        claimed.succeeded();
+        timers.advance(Duration.ofSeconds(20));
+        client.asked.clear();
+        client.isSilent = false;
+        client.runs.add(() -> run(Run.State.succeeded));
+        timers.advance(Duration.ofSeconds(5));
+
+        assertThat(client.asked).containsSubsequence("finish succeeded", "close s1");
+    }
+
+    /** Spring interrupts its tasks in the end, and closes their databases. A failed run would not be repeated. */
+    @Test
+    void aRunThatFailsAtAShutdownIsLeftToAnotherProcess() {
+        client.runs.add(() -> run(Run.State.claimed));
+        var claimed = claim().orElseThrow();
+        keeper.closeAfterWork(() -> false);
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(claimed.isValid()).isTrue();
+
+        claimed.failed("the pool is closed");
+        timers.advance(Duration.ofMillis(250));
+
+        assertThat(client.asked).containsExactly("close s1");
     }
 
     /** Spring's scheduler has one thread by default, also for the tasks that do not need Synod. */

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a shutdown wait for work under the adapters' locks before the session is closed. Otherwise other processes
- * would get these locks while the work continues.
+ * Makes a shutdown wait for work under the adapters' locks. Otherwise the JVM could end in the middle of it, and other
+ * processes would wait for the session's TTL.
  */
 final class AdapterWork implements SessionWork {
 
@@ -28,7 +28,7 @@ final class AdapterWork implements SessionWork {
         var all = holders.get();
         boolean hasEnded = Polling.until(() -> held(all) == 0, patience);
         if (!hasEnded) {
-            LOG.warn("giving up the session although {} locks were still held after {}",
+            LOG.warn("{} locks are still held after {}; they are kept until they are unlocked or the JVM ends",
                     held(all), DurationText.format(patience));
         }
         return hasEnded;

@@ -67,10 +67,10 @@ final class LimitedHold implements Lease {
         return wasValid;
     }
 
-    /** Ends the lock at its limit, unless the limit has been extended in the meantime. */
+    /** Ends the lock at its limit, also a lost one, unless the limit has been extended in the meantime. */
     private void endAtLimit() {
         synchronized (this) {
-            if (end.isOver() || limit.filter(now -> left(now).isZero()).isEmpty()) {
+            if (limit.filter(now -> left(now).isZero()).isEmpty()) {
                 return;
             }
         }

@@ -49,7 +49,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Null before the context has started, and after it began to stop. */
     private volatile @Nullable FirstAnswer first;
 
-    /** The lead of the last withdrawal. It is valid a little longer. */
+    /** The last lead whose calls were told to stop. It is valid a little longer. */
     private volatile @Nullable Lease givenUp;
 
     /** The last lead whose loss will reach {@link #watches}. */
@@ -111,6 +111,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         var before = open;
         if (candidacy == null) {
             var entered = elections.get().stand(election);
+            entered.keepLeadWhile(() -> !running.areOver());
             entered.onGranted(this::watch);
             candidacy = entered;
         } else if (before == null) {
@@ -131,39 +132,46 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         }
     }
 
-    /** Allows no more calls and waits for the running ones. Returns whether they all ended in time. */
+    @Override
+    public synchronized void refuseCalls() {
+        var awaited = first;
+        first = null;
+        if (awaited != null) {
+            awaited.said().complete(true);
+        }
+        open = null;
+    }
+
     @Override
     public boolean drain(Duration patience) {
-        synchronized (this) {
-            var awaited = first;
-            first = null;
-            if (awaited != null) {
-                awaited.said().complete(true);
-            }
-            if (open == null) {
-                return true;
-            }
-            open = null;
-        }
         return running.awaitEnd(patience);
     }
 
-    /** Tells the calls that still run that their lead is lost, and leaves the election. Waits for Synod's answer. */
     @Override
-    public void handOver() {
-        Candidacy last;
-        synchronized (this) {
-            last = candidacy;
-        }
-        if (last != null) {
-            withdraw(last);
-        }
+    public void interrupt() {
+        drained().ifPresent(this::interrupt);
     }
 
-    /** As {@link #handOver}, for another user of the same candidacy, which may stand again later. */
-    public void withdraw(Candidacy shared) {
+    private void interrupt(Candidacy shared) {
         shared.leadership().ifPresent(lead -> givenUp = lead);
-        ring(watch -> true).awaitEnd(LONGEST_RINGING); // a withdrawal reports no loss
+        ring(watch -> true).awaitEnd(LONGEST_RINGING);
+    }
+
+    @Override
+    public void handOver() {
+        drained().ifPresent(this::withdraw);
+    }
+
+    private synchronized Optional<Candidacy> drained() {
+        return open == null ? Optional.ofNullable(candidacy) : Optional.empty();
+    }
+
+    /**
+     * Leaves the election, also for another user of the same candidacy, which may stand again later. Running calls lose
+     * the lead, but no other process gets it until they have ended.
+     */
+    public void withdraw(Candidacy shared) {
+        interrupt(shared); // a withdrawal reports no loss
         shared.withdraw();
         ring(watch -> !watch.lease().isValid()); // of a lead that was granted meanwhile
     }

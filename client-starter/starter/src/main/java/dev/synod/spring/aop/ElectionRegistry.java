@@ -55,9 +55,8 @@ public final class ElectionRegistry {
     }
 
     /**
-     * Waits for running calls, at most {@code patience} in all, and then leaves each election. Waits a little for
-     * Synod's answers; without them, the leads end with the session. Returns the elections with calls that are still
-     * running.
+     * Leaves each election when its running calls have ended, and waits for that at most {@code patience} in all.
+     * Returns the elections with calls that are still running.
      */
     public synchronized List<String> end(Duration patience) {
         begun = false;

@@ -36,11 +36,15 @@ public final class JobRunner implements Jobs {
         try {
             var run = context.runs().get().claim(new ClaimOptions(name, ONCE, MOST_ATTEMPTS, true));
             run.ifPresent(claimed -> {
-                CurrentLease.with(claimed, () -> {
-                    task.run(); // if it throws, the run stays open until the session ends, and can be claimed again
-                    return claimed;
-                });
-                TransactionEnd.whenCommitted(claimed::requireValid, claimed::succeeded);
+                try {
+                    CurrentLease.with(claimed, () -> {
+                        task.run(); // if it throws, the run stays open until the session ends, and can be claimed again
+                        return claimed;
+                    });
+                    TransactionEnd.whenCommitted(claimed::requireValid, claimed::succeeded);
+                } finally {
+                    TransactionEnd.afterCompletion(status -> claimed.abandon());
+                }
             });
             return run.isPresent();
         } finally {

@@ -11,7 +11,6 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,16 +82,9 @@ final class LockSource implements LeaseSource {
                 : locks.get().unavailable(name.of(arguments), wait);
     }
 
-    /** The lock belongs to one call, and so do the actions for its loss. */
     @Override
     public Runnable onLost(Lease lease, Runnable action) {
-        var over = new AtomicBoolean();
-        lease.onLost(() -> {
-            if (over.compareAndSet(false, true)) {
-                action.run();
-            }
-        });
-        return () -> over.set(true);
+        return running.onLost(lease, action);
     }
 
     @Override

@@ -1,15 +1,19 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Lease;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts calls, so that a shutdown can wait for the running ones. */
+/** Counts calls, so that a shutdown can wait for the running ones, and stop those that ask for it. */
 final class RunningCalls {
 
     private final LongAdder begun = new LongAdder();
     private final LongAdder ended = new LongAdder();
     private final LongAdder refused = new LongAdder();
+    private final Set<Runnable> interruptions = ConcurrentHashMap.newKeySet();
 
     void begin() {
         begun.increment();
@@ -17,6 +21,27 @@ final class RunningCalls {
 
     void end() {
         ended.increment();
+    }
+
+    /** Runs the action once, if the lease is lost or a shutdown stops waiting. Run the result to cancel this. */
+    Runnable onLost(Lease lease, Runnable action) {
+        Runnable once = new Runnable() {
+            @Override
+            public void run() {
+                if (interruptions.remove(this)) {
+                    action.run();
+                }
+            }
+        };
+        interruptions.add(once);
+        lease.onLost(once);
+        return () -> interruptions.remove(once);
+    }
+
+    /** Runs the actions of {@link #onLost}. Each has a thread: a cancelled stage runs the application's stages. */
+    void interrupt() {
+        var threads = new DaemonThreads();
+        interruptions.forEach(action -> threads.run("synod-interrupts", action));
     }
 
     /** Returns an executor whose tasks count as calls while they run. */

@@ -251,7 +251,10 @@ final class ScheduledRunGuard implements LeaseSource {
         var run = (ClaimedRun) lease;
         begun.removeIf(one -> one.isOver(run, result));
         try {
-            if (result.failure().isPresent()) {
+            if (result.isBrokenOff() && !run.isValid()) {
+                run.abandon(); // a failure would not be repeated
+                result.skipped().ifPresent(why -> run.requireValid());
+            } else if (result.failure().isPresent()) {
                 failed(run, result.failure().get());
             } else {
                 result.skipped().ifPresentOrElse(run::skipped, run::succeeded);

@@ -111,6 +111,11 @@ public final class SynodAdvisors {
         return running.awaitEnd(patience);
     }
 
+    /** Stops the running calls under locks that have asked for it by {@code whenLost}. */
+    public void interruptCalls() {
+        running.interrupt();
+    }
+
     OncePerClusterGuardFactory jobs() {
         return jobs;
     }

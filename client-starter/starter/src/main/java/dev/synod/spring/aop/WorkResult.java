@@ -1,7 +1,11 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.LeaseLostException;
+import dev.synod.client.SynodException;
 import dev.synod.spring.transaction.TransactionEnd;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How the work under a lease ended.
@@ -13,6 +17,9 @@ record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
 
     static final WorkResult DONE = new WorkResult(Optional.empty(), Optional.empty());
 
+    /** Causes may form a circle. */
+    private static final int DEEPEST_CAUSE = 20;
+
     /** The result after the caller's transaction: without its commit, the work has no effect. */
     WorkResult after(TransactionEnd.Status status) {
         if (status == TransactionEnd.Status.COMMITTED || failure.isPresent() || skipped.isPresent()) {
@@ -22,6 +29,13 @@ record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
                 status == TransactionEnd.Status.ROLLED_BACK
                         ? "the transaction of the caller was rolled back"
                         : "nobody knows whether the transaction of the caller was committed"));
+    }
+
+    /** Whether the work was not done because a lease was lost. */
+    boolean isBrokenOff() {
+        var causes = Stream.iterate(failure.orElse(null), Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE);
+        return skipped.isPresent()
+                || causes.anyMatch(cause -> cause instanceof LeaseLostException || cause instanceof SynodException);
     }
 
     static WorkResult skipped(String reason) {

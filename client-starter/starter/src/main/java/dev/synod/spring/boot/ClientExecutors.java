@@ -13,6 +13,7 @@ public final class ClientExecutors implements AutoCloseable {
 
     private final Executor executor;
     private final Runnable end;
+    private volatile Executor closing = Runnable::run;
 
     private ClientExecutors(Executor executor, Runnable end) {
         this.executor = executor;
@@ -53,8 +54,13 @@ public final class ClientExecutors implements AutoCloseable {
         return executor;
     }
 
+    /** Lets {@code later} decide when a {@link #close} takes effect. */
+    void closeBy(Executor later) {
+        closing = later;
+    }
+
     @Override
     public void close() {
-        end.run();
+        closing.execute(end);
     }
 }

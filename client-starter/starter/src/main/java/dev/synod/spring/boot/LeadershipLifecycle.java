@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.api.DurationText;
 import dev.synod.client.Timers;
 import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.ElectionRegistry;
@@ -65,10 +66,8 @@ final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationLi
         abandonedRuns.stop();
         var late = registry.end(settings.drainTimeout());
         if (!late.isEmpty()) {
-            LOG.warn(
-                    "handed over the lead of {} although calls were still running after {}",
-                    late,
-                    settings.drainTimeout());
+            LOG.warn("calls of the leader of {} are still running after {}; the lead is handed over when they end",
+                    late, DurationText.format(settings.drainTimeout()));
         }
     }
 }

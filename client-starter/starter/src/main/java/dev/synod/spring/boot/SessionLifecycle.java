@@ -1,11 +1,13 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
+import dev.synod.client.SessionKeeper;
 import dev.synod.spring.aop.Polling;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -21,8 +23,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  * Opens the session before the application is ready, and closes it after the last request and the last task. Closing it
  * releases what is left.
  *
- * <p>A shutdown waits for calls under locks and for runs. If they do not end in time, it closes the session at once.
- * Otherwise tasks may still be between two such calls, so the session stays for as long again, or until they end.
+ * <p>A shutdown waits for calls under locks and for runs. If they end in time, tasks may still be between two such
+ * calls, so the session stays open for as long again, or until they end. After that, no new work begins, and the
+ * shutdown goes on. Work that still runs keeps its leases until the keeper is destroyed, after Spring's executors.
  */
 final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
 
@@ -55,6 +58,10 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
 
         void open();
 
+        /** Lets no new work begin, and closes the session when the running work has ended. */
+        void closeAfterWork();
+
+        /** Ends the leases in this process. The cluster keeps those under which work still runs. */
         void close();
     }
 
@@ -66,14 +73,31 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
     @Override
     protected void end() {
         otherWork = context.getBeanProvider(SessionWork.class).stream().toList();
-        if (drain(() -> patience) && context.isClosed()) { // a context that only stops destroys no beans
+        boolean hasEnded = drain(() -> patience);
+        if (!context.isClosed()) { // a context that only stops destroys no beans
+            advice.interruptCalls();
+            opening.close();
+            return;
+        }
+        destroyExecutorsFirst();
+        if (hasEnded) {
             pools = List.copyOf(context.getBeansOfType(ExecutorConfigurationSupport.class, false, false).values());
             drainedAt = System.nanoTime();
             var later = CompletableFuture.delayedExecutor(
                     patience.toMillis(), TimeUnit.MILLISECONDS, new SimpleAsyncTaskExecutor("synod-close-"));
-            lateClose = CompletableFuture.runAsync(this::closeLate, later);
+            lateClose = CompletableFuture.runAsync(this::closeAfterWork, later);
         } else {
-            close();
+            closeAfterWork();
+        }
+    }
+
+    /** Some executors wait for their tasks only when they are destroyed. The tasks need valid leases until then. */
+    private void destroyExecutorsFirst() {
+        var beans = context.getBeanFactory();
+        for (var keeper : beans.getBeanNamesForType(SessionKeeper.class, false, false)) {
+            for (var executor : beans.getBeanNamesForType(Executor.class, false, false)) {
+                beans.registerDependentBean(keeper, executor);
+            }
         }
     }
 
@@ -84,7 +108,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
         if (!lateClose.isDone()) {
             drain(() -> patience.minusNanos(System.nanoTime() - drainedAt));
             lateClose.cancel(false);
-            close();
+            closeAfterWork();
         }
     }
 
@@ -93,15 +117,9 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
                 || (pool instanceof ThreadPoolTaskScheduler scheduled && scheduled.getActiveCount() > 0);
     }
 
-    private void closeLate() {
-        LOG.warn("giving up the session although the application has not stopped after {}",
-                DurationText.format(patience));
-        close();
-    }
-
-    /** A second caller waits for the first, since the client's threads end next. */
-    private synchronized void close() {
-        opening.close();
+    private void closeAfterWork() {
+        opening.closeAfterWork();
+        advice.interruptCalls();
     }
 
     /** Returns whether all work has ended in time. */
@@ -111,7 +129,8 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
             hasEnded &= work.awaitEnd(limit.get());
         }
         if (!advice.awaitCalls(limit.get())) {
-            LOG.warn("giving up the session although calls were still running after {}", DurationText.format(patience));
+            LOG.warn("calls are still running after {}; they keep their locks and runs until they end or the JVM does",
+                    DurationText.format(patience));
             return false;
         }
         return hasEnded;

@@ -19,6 +19,7 @@ import dev.synod.client.Timers;
 import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.TraceHeader;
+import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.SynodProperties.Mode;
 import dev.synod.spring.transaction.LockUse;
@@ -103,6 +104,11 @@ class SynodClientConfiguration {
                 threads.executor(),
                 SessionSettings.of(process, settings.ttl()).starting(settings.start(), settings.startTimeout()));
         keeper.onChange(state -> context.publishEvent(new SessionStateEvent(state)));
+        // Work may outlive the context, and its session needs keep-alives. The threads are daemons.
+        threads.closeBy(keeper::afterWork);
+        if (timers instanceof MachineTimers own) {
+            own.closeBy(keeper::afterWork);
+        }
         return keeper;
     }
 
@@ -125,6 +131,13 @@ class SynodClientConfiguration {
                 } catch (SynodException.Unavailable none) {
                     throw new NoCoordinatorException(
                             endpoints.get(), settings.startTimeout(), keeper.lastFailure(), none);
+                }
+            }
+
+            @Override
+            public void closeAfterWork() {
+                if (!isOfParent) {
+                    keeper.closeAfterWork(() -> CurrentLease.current().isPresent() || !LockUse.ofThread().isEmpty());
                 }
             }
 

@@ -60,10 +60,9 @@ final class ListenerLifecycle extends PhasedLifecycle
 
     @Override
     protected synchronized void end() {
-        begun.forEach(ListenerParticipation::end);
         var late = DrainedLead.handOverAll(begun, patience);
         if (!late.isEmpty()) {
-            LOG.warn("handed over the listeners {} although calls were still running after {}",
+            LOG.warn("calls of the listeners {} are still running after {}; they are handed over when the calls end",
                     late, DurationText.format(patience));
         }
     }

@@ -12,7 +12,7 @@ final class ListenerParticipation implements DrainedLead {
     private final Listener listener;
     private final ListenerDependencies dependencies;
     private Optional<Elections.Candidacy> candidacy = Optional.empty();
-    private Optional<ListenerLoop> reading = Optional.empty();
+    private volatile Optional<ListenerLoop> reading = Optional.empty();
     private boolean isBegun;
 
     ListenerParticipation(Listener listener, ListenerDependencies dependencies) {
@@ -38,6 +38,7 @@ final class ListenerParticipation implements DrainedLead {
         } else {
             var mine = dependencies.elections().stand(listener.election());
             candidacy = Optional.of(mine);
+            mine.keepLeadWhile(() -> reading.filter(loop -> !loop.awaitDone(Duration.ZERO)).isPresent());
             mine.onGranted(this::read);
         }
     }
@@ -56,7 +57,8 @@ final class ListenerParticipation implements DrainedLead {
     }
 
     /** Delivers no more events. */
-    synchronized void end() {
+    @Override
+    public synchronized void refuseCalls() {
         isBegun = false;
         reading.ifPresent(ListenerLoop::end);
     }
@@ -64,10 +66,7 @@ final class ListenerParticipation implements DrainedLead {
     /** Waits for the running call. Returns whether it ended in time. */
     @Override
     public boolean drain(Duration patience) {
-        Optional<ListenerLoop> last;
-        synchronized (this) {
-            last = reading;
-        }
+        var last = reading;
         return last.isEmpty() || last.get().awaitDone(patience);
     }
 
@@ -76,7 +75,7 @@ final class ListenerParticipation implements DrainedLead {
     public void handOver() {
         Optional<Elections.Candidacy> mine;
         synchronized (this) {
-            mine = candidacy;
+            mine = isBegun ? Optional.empty() : candidacy;
         }
         mine.ifPresent(Elections.Candidacy::withdraw);
     }

@@ -73,7 +73,7 @@ final class ReaderPauses {
 
     boolean awaitDone(Duration patience) {
         try {
-            return done.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return done.getCount() == 0 || done.await(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

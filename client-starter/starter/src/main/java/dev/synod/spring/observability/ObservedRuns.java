@@ -59,6 +59,12 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
             finish(() -> claimed.skipped(detail), SynodOutcome.SKIPPED);
         }
 
+        @Override
+        public void abandon() {
+            claimed.abandon();
+            run.end(SynodOutcome.FAILED);
+        }
+
         private void finish(Runnable finish, SynodOutcome outcome) {
             try {
                 finish.run();

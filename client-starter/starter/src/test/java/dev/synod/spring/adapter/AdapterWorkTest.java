@@ -36,6 +36,6 @@ class AdapterWorkTest {
 
         assertThat(work.awaitEnd(Duration.ofMillis(20))).isFalse();
 
-        assertThat(output).contains("although 2 locks were still held");
+        assertThat(output).contains("2 locks are still held after 20ms");
     }
 }

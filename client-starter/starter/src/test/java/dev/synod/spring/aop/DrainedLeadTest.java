@@ -26,6 +26,9 @@ class DrainedLeadTest {
     private record Lead(String name, RunningCalls calls, Runnable onHandOver) implements DrainedLead {
 
         @Override
+        public void refuseCalls() {}
+
+        @Override
         public boolean drain(Duration patience) {
             return calls.awaitEnd(patience);
         }
