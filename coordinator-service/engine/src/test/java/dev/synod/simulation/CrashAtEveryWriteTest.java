@@ -48,6 +48,13 @@ class CrashAtEveryWriteTest {
     @ParameterizedTest
     @EnumSource(names = {"BEFORE_KEEP", "AFTER_KEEP", "BEFORE_COMPACTION", "AFTER_COMPACTION"})
     void noCrashAroundASnapshotBreaksALaw(Place place) {
+        everyCrash(place, 1, plan -> plan.with(FORGETFUL));
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @EnumSource(names = {"BEFORE_KEEP", "AFTER_KEEP", "BEFORE_COMPACTION", "AFTER_COMPACTION"})
+    void norAroundALaterOne(Place place) {
         everyCrash(place, SNAPSHOTS, plan -> plan.with(FORGETFUL));
     }
 

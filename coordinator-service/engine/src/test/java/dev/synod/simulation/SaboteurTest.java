@@ -7,13 +7,13 @@ import dev.synod.simulation.law.Law;
 import dev.synod.simulation.sabotage.Saboteur;
 import dev.synod.simulation.world.Plan;
 import dev.synod.simulation.world.World;
-import dev.synod.testreport.Slow;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each saboteur must be caught, and by the checker of the law that it breaks. */
-@Slow("only here is each law of the simulation broken on purpose")
 @Execution(ExecutionMode.CONCURRENT) // each run is a world of its own, and no core idles at the end
 class SaboteurTest {
 
@@ -32,6 +31,13 @@ class SaboteurTest {
     private static final long SELDOM = 10_000_000_000L;
 
     @ParameterizedTest
+    @EnumSource(names = {"CHOOSES_ALONE", "REUSES_A_TOKEN", "FORGETS_CONTEXTS"})
+    void aSaboteurOfConsensusLocksOrEventsIsCaught(Saboteur saboteur) {
+        everySaboteurIsCaughtByItsLaw(saboteur);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
     @EnumSource
     void everySaboteurIsCaughtByItsLaw(Saboteur saboteur) {
         List<String> others = new ArrayList<>();

@@ -9,13 +9,14 @@ import dev.synod.testreport.Slow;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Whole runs of production nodes under faults. {@code ./synod simulate} runs more of them, or one again. */
-@Slow("a hundred runs reach whatever is rare several times")
+@Slow("only here do whole nodes run under all faults")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1) // takes long
 class SimulationTest {
@@ -23,6 +24,12 @@ class SimulationTest {
     private static final int RUNS = 100;
 
     @Test
+    void noLawIsBrokenInTenRuns() {
+        LongStream.rangeClosed(1, 10).forEach(seed -> assertUnbroken(run(seed)));
+    }
+
+    @Test
+    @Tag("long")
     void noLawIsBrokenInAHundredRunsAndTheyReachWhatIsRare() {
         reachWhatIsRare(1, RUNS);
     }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -59,9 +60,15 @@ class SimulatedTracesTest {
         }
     }
 
+    @Test
+    void whatSimulatedNodesDoIsABehaviour() throws IOException, InterruptedException {
+        check(1);
+    }
+
     @TestFactory
-    Stream<DynamicTest> whatSimulatedNodesDoIsABehaviour() {
-        return IntStream.iterate(1, seed -> seed <= SEEDS, seed -> seed + AT_ONCE)
+    @Tag("long")
+    Stream<DynamicTest> alsoWithMoreSeeds() {
+        return IntStream.iterate(1 + AT_ONCE, seed -> seed <= SEEDS, seed -> seed + AT_ONCE)
                 .mapToObj(first -> DynamicTest.dynamicTest(
                         "seeds " + first + " to " + (first + AT_ONCE - 1), () -> check(first)));
     }
