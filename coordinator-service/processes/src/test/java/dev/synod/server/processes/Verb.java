@@ -30,7 +30,8 @@ final class Verb implements AutoCloseable {
         return start(Stream.concat(Stream.of("demo"), Stream.of(options)).toArray(String[]::new));
     }
 
-    private static Verb start(String name, List<String> command) {
+    /** Starts any program; {@code name} begins the name of the file into which it speaks. */
+    static Verb start(String name, List<String> command) {
         try {
             var directory = Files.createDirectories(Path.of("target", "processes"));
             var said = Files.createTempFile(directory, name, ".txt");
