@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * (commander). Spec: {@code MultiPaxos.tla}, actions Propose and Choose.
  *
  * <p>Unlike the other roles it is mutable, and only its {@link PaxosNode} may use it. With 2,048 slots in flight, a
- * copy of the window for each accepted message took 50 µs; a change in place takes 0.03 µs. A whole command costs about
- * 80 µs.
+ * copy of the window for each accepted message would take more than half of the time of a whole command.
  */
 final class Presiding implements Role {
 

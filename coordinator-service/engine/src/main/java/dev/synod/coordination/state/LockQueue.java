@@ -15,7 +15,7 @@ import java.util.Optional;
  * The holds that wait for a lock, in the order in which they came.
  *
  * <p>Each gets a ticket. A Fenwick tree counts the tickets in use, so a hold's place is found without walking along the
- * queue. While a queue of 10,000 filled up, a command took 3 microseconds this way, and 25 with the walk.
+ * queue.
  */
 final class LockQueue {
 

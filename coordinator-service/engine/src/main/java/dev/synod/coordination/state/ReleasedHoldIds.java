@@ -8,10 +8,9 @@ import dev.synod.coordination.name.HoldName;
 /**
  * Stores the names of the newest holds that a session has released, and forgets the oldest first.
  *
- * <p>It stores 64-bit fingerprints, which take 25 to 40 bytes a name. The names themselves took 260 bytes, and 160 MB
- * in a load test with 64 sessions. Two names of a session have the same fingerprint once in 10^15 holds. Then every
- * node refuses the later name as already released, and the client must take another one. No lock is ever granted
- * wrongly because of it.
+ * <p>It stores 64-bit fingerprints, which take 25 to 40 bytes a name, a fraction of the name itself. Two names of a
+ * session have the same fingerprint once in 10^15 holds. Then every node refuses the later name as already released,
+ * and the client must take another one. No lock is ever granted wrongly because of it.
  */
 final class ReleasedHoldIds {
 

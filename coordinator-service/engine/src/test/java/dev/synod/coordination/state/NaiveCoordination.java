@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rules of the coordination state once more, written from API.md without a thought of speed: a few lists, and loops
+ * The rules of the coordination state once more, written without a thought of speed: a few lists, and loops
  * over all of them. What it says is compared with what {@link CoordinationState} says.
  */
 final class NaiveCoordination {

@@ -13,7 +13,7 @@ import dev.synod.simulation.history.Operation.Result;
 import java.util.List;
 import java.util.Optional;
 
-/** One election, as API.md describes it. */
+/** One election, as the API describes it. */
 public final class ElectionModel implements Model<ElectionState> {
 
     private final ElectionName election;

@@ -18,7 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Locks that are wanted together, or one alone, as API.md describes them. */
+/** Locks that are wanted together, or one alone, as the API describes them. */
 public final class LockModel implements Model<LocksState> {
 
     private final Collection<LockName> locks;

@@ -8,8 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Words that mean one of our ideas elsewhere, and the word that this house has for it; DESIGN's section 3 as a
- * test.
+ * Words that mean one of our ideas elsewhere, and the word that this house has for it.
  */
 final class Words {
 

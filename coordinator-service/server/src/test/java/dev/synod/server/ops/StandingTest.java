@@ -26,7 +26,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** API.md, the cluster: "Live means: the loop turns. An instance without a quorum is live and not ready." */
+/** A node is live if its loop turns. Without a quorum, it is live and not ready. */
 @Isolated("its output: other tests have the same")
 class StandingTest {
 

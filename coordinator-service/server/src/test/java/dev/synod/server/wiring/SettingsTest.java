@@ -25,7 +25,7 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** DESIGN.md, section 8: what an instance makes of its settings, and which it refuses. */
+/** What a node makes of its settings, and which it refuses. */
 class SettingsTest {
 
     private static final String THREE = "--synod.cluster.members=1=a:7172,2=b:7172,3=c:7172";

@@ -26,11 +26,8 @@ import org.slf4j.LoggerFactory;
  * name. So a named segment without a valid header was damaged later. The same holds for the first batch of a segment
  * that starts with a snapshot.
  *
- * <p>The zeros are really written; otherwise every sync would also have to update the file's block map. Measured on two
- * idle cores and ext4, with one record of 512 bytes per sync: 11,000 to 11,400 syncs per second, 99 of 100 within 0.13
- * ms, the slowest 0.2 ms. With only the length set: 9,300 to 11,000, 0.15 to 0.27 ms, 1.4 to 6.7 ms. In a growing file:
- * 7,600 to 8,100, 0.2 ms, 1.5 to 3 ms. Writing 16 MiB of zeros took 10 ms; a background thread does that in advance.
- * The test class JournalMeasurement repeats the measurement.
+ * <p>The zeros are really written; otherwise every sync would also have to update the file's block map. A background
+ * thread writes them in advance. The test class JournalMeasurement measures what that saves.
  */
 public final class Segments implements AutoCloseable {
 
