@@ -329,7 +329,7 @@ class CommandLineIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            frob                        | The verbs are server, demo, status, doctor, why, locks
+            frob                        | The commands are server, demo, status, doctor, why, locks
             lock --tll 3s x -- ls       | Unknown option: '--tll'
             lock x                      | COMMAND
             lock --ttl 3 x -- ls        | Write 250ms, 30s, 5m or PT30S

@@ -11,10 +11,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints a script that completes verbs and options in a shell. */
+/** Prints a script that completes commands and options in a shell. */
 @Command(
         name = "completion",
-        description = "Prints a script that completes verbs and options when you press Tab.",
+        description = "Prints a script that completes commands and options when you press Tab.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:printed", " 2:wrong arguments"},
         footer = {

@@ -7,15 +7,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints the help of a verb. The parser's own command for that reads only one word of {@code members add}. */
-@Command(name = "help", description = "Shows the help of a verb.", footer = "%nExample: synod help members add")
+/** Prints the help of a command. The parser's own command for that reads only one word of {@code members add}. */
+@Command(name = "help", description = "Shows the help of a command.", footer = "%nExample: synod help members add")
 final class HelpCommand implements Runnable {
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "VERB",
+            paramLabel = "COMMAND",
             completionCandidates = Verbs.Names.class,
-            description = "the verb (default: a list of all verbs)")
+            description = "the command (default: a list of all commands)")
     private List<String> words = List.of();
 
     @Spec

@@ -29,8 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "synod",
         description = "Coordination by Paxos: sessions, fenced locks, elections and causal events over REST.",
-        synopsisSubcommandLabel = "VERB",
-        commandListHeading = "%nVerbs:%n",
+        synopsisSubcommandLabel = "COMMAND",
+        commandListHeading = "%nCommands:%n",
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
         versionProvider = SynodCli.Version.class,
@@ -153,13 +153,13 @@ public final class SynodCli {
         var message = Verbs.takesOnlyVerbs(line)
                         && wrong instanceof UnmatchedArgumentException unmatched
                         && !unmatched.isUnknownOption()
-                ? "there is no verb '" + unmatched.getUnmatched().getFirst() + "'"
+                ? "there is no command '" + unmatched.getUnmatched().getFirst() + "'"
                 : String.valueOf(wrong.getMessage());
         out.println(name + ": " + TOKEN.matcher(message).replaceAll("(a token)"));
         var verbs = line.getSubcommands().keySet();
         out.println(verbs.isEmpty() || line.getCommand() instanceof Callable
                 ? "Usage: " + line.getHelp().synopsis(0).strip().replaceAll("\\s+", " ")
-                : "The verbs are " + String.join(", ", verbs) + ".");
+                : "The commands are " + String.join(", ", verbs) + ".");
         out.println("Run " + name + " --help for details.");
         return line.getCommandSpec().exitCodeOnInvalidInput();
     }

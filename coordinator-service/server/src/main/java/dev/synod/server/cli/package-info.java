@@ -1,5 +1,5 @@
 /**
- * The command line. Each run executes one verb and ends with one exit code.
+ * The command line. Each run executes one command and ends with one exit code.
  *
  * <p>Door: {@link SynodCli}. Imports: {@code cli.*}, picocli, Jackson; it talks to nodes only over HTTP.
  *

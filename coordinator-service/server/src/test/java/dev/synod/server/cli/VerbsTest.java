@@ -76,7 +76,9 @@ class VerbsTest {
         int exitCode = all.setErr(new PrintWriter(said)).execute(line.split(" "));
 
         assertThat(exitCode).isEqualTo(2);
-        assertThat(said.toString()).startsWith("synod: there is no verb 'nonsense'").contains("The verbs are server");
+        assertThat(said.toString())
+                .startsWith("synod: there is no command 'nonsense'")
+                .contains("The commands are server");
     }
 
     @ParameterizedTest
@@ -96,7 +98,7 @@ class VerbsTest {
         int exitCode = all.setErr(new PrintWriter(said)).execute(line.split(" "));
 
         assertThat(exitCode).isEqualTo(2);
-        assertThat(said.toString()).startsWith("synod members: there is no verb 'bogus'").contains("add | remove");
+        assertThat(said.toString()).startsWith("synod members: there is no command 'bogus'").contains("add | remove");
     }
 
     @ParameterizedTest

@@ -47,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
             "  reads        each client reads a lock, and gets its newest state",
             "  local-reads  each client reads a lock as its instance knows it",
             "",
-            "Other clients wait longer meanwhile. At the end, the verb removes what it created. Only the cluster's "
+            "Other clients wait longer meanwhile. At the end, bench removes what it created. Only the cluster's "
                     + "own topics, such as synod.locks, keep its events in place of older ones, and so does an archive."
         },
         exitCodeListHeading = "%nExit codes:%n",

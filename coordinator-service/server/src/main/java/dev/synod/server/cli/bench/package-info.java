@@ -1,5 +1,5 @@
 /**
- * The verb {@code bench}: measures how many requests a cluster answers, and how long they take.
+ * The command {@code bench}: measures how many requests a cluster answers, and how long they take.
  *
  * <p>Door: {@link BenchCommand}. Imports: {@code cli.http}, {@code cli.process}, picocli.
  *

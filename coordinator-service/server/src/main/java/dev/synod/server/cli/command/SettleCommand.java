@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
                     + "each votes. Then it removes all others; those that are down or still joining go first of all. "
                     + "If the nodes are the members already, it changes nothing.",
             "",
-            "A missing node must run, and its API must have the port of --url: the verb asks the node for its id. "
+            "A missing node must run, and its API must have the port of --url: settle asks the node for its id. "
                     + "It removes nobody until all missing nodes have answered. It cannot check their peer ports: a "
                     + "node whose synod.peer.advertised differs gets no vote."
         },

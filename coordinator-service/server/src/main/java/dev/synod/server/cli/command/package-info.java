@@ -1,5 +1,5 @@
 /**
- * The verbs for a running cluster: status, members, presidency, locks, events and snapshots.
+ * The commands for a running cluster: status, members, presidency, locks, events and snapshots.
  *
  * <p>Door: the verbs. Imports: {@code cli.http}, {@code cli.process}, picocli; {@link SnapshotTools} knows what a
  * snapshot is.

@@ -1,5 +1,5 @@
 /**
- * The verb {@code doctor}: looks for what is wrong, or soon will be, and says what to do.
+ * The command {@code doctor}: looks for what is wrong, or soon will be, and says what to do.
  *
  * <p>Door: {@link DoctorCommand}. Imports: {@code cli.http}, {@code cli.output}, picocli.
  *

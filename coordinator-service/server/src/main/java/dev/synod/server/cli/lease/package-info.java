@@ -1,5 +1,5 @@
 /**
- * The verbs that run a program while they hold a lock or lead an election.
+ * The commands that run a program while they hold a lock or lead an election.
  *
  * <p>Door: {@link LockCommand}, {@link LeadCommand}. Imports: {@code cli.command}, {@code cli.http},
  * {@code cli.process}.

@@ -1,5 +1,5 @@
 /**
- * What the verbs print: tables for people, which fit the terminal, or JSON for programs.
+ * What the commands print: tables for people, which fit the terminal, or JSON for programs.
  *
  * <p>Door: {@link OutputOptions}, {@link TextTable}. Imports: picocli, Jackson.
  *

@@ -1,5 +1,5 @@
 /**
- * Ends processes in time: this one with its parent, and those that a verb started.
+ * Ends processes in time: this one with its parent, and those that a command started.
  *
  * <p>Door: {@link ParentWatch}, {@link ProcessTermination}. Imports: {@code java.lang.Process}.
  *
