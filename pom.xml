@@ -17,7 +17,7 @@
   <packaging>pom</packaging>
   <name>Synod</name>
   <description>Coordination for Spring Boot teams: elections, fenced locks, sessions, causal events.</description>
-  <!-- docs/releasing.md says what to check here before the first release. -->
+  <!-- docs/contributing.md says what to check here before the first release. -->
   <url>https://synod.dev</url>
   <organization>
     <name>Synod</name>

@@ -138,7 +138,7 @@ metrics:
   labels: {}
 
 # Observers beside applications. A webhook adds one to each pod with the label `synod.dev/inject: "true"`. One release
-# in a Kubernetes cluster runs the webhook for all. See docs/sidecars.md, also for sidecars without a webhook.
+# in a Kubernetes cluster runs the webhook for all. See docs/kubernetes.md, also for sidecars without a webhook.
 sidecars:
   # Starts the webhook.
   enabled: false

@@ -1,7 +1,7 @@
 {{/*
 What a pod gets with a sidecar: an observer that starts before the application and stops after it, its volumes, and
 `env` for each of the application's own containers. The webhook reads it from a ConfigMap; a chart of an application may
-include it itself, as docs/sidecars.md shows.
+include it itself, as docs/kubernetes.md shows.
 */}}
 {{- define "synod.sidecar" -}}
 {{ include "synod.sidecarOf" (list . (include "synod.clusterId" .) (include "synod.members" .)) }}

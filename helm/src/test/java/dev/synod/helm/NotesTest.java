@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -51,6 +52,17 @@ class NotesTest {
                         .filter(name -> name.startsWith("SYNOD_")))
                 .isNotEmpty()
                 .isSubsetOf(settings);
+    }
+
+    @Test
+    void theManualsSecureInstallRendersAndAgreesWithThem(@TempDir Path directory) {
+        var page = Chart.text(Path.of("..", "docs", "kubernetes.md"));
+        var values = page.substring(page.indexOf("```yaml\ntls:") + "```yaml\n".length()).split("```", 2)[0];
+        Chart.write(directory.resolve("manual.yaml"), values);
+        var scenario = directory.resolve("manual").toString();
+
+        assertThat(Chart.rendered(scenario)).contains("kind: Certificate", "kind: NetworkPolicy", "synod-callers");
+        assertThat(variables(scenario)).allSatisfy(variable -> assertThat(page).contains(variable.getName()));
     }
 
     @Test

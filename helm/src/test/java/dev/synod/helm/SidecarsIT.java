@@ -74,9 +74,9 @@ class SidecarsIT {
         assertThat(byWebhook.getContainers()).isEqualTo(before.getContainers());
     }
 
-    /** The snippet of docs/sidecars.md, in a chart that depends on this one. */
+    /** The snippet of docs/kubernetes.md, in a chart that depends on this one. */
     private static PodSpec asTheDocumentationShows(Path chart) throws IOException {
-        var snippet = TEMPLATE.matcher(Chart.text(Path.of("..", "docs", "sidecars.md")));
+        var snippet = TEMPLATE.matcher(Chart.text(Path.of("..", "docs", "kubernetes.md")));
         assertThat(snippet.find()).isTrue();
         Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}\n");
         Files.writeString(Files.createDirectory(chart.resolve("templates")).resolve("till.yaml"), snippet.group(1));

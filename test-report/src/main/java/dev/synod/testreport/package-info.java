@@ -4,7 +4,7 @@
  * <p>Door: {@link dev.synod.testreport.ClassReporter}, which JUnit finds, and {@link dev.synod.testreport.BuildReport}.
  * Imports: JUnit's launcher.
  *
- * <p>Read first: {@code docs/building.md}.
+ * <p>Read first: {@code docs/contributing.md}.
  */
 @NullMarked
 package dev.synod.testreport;

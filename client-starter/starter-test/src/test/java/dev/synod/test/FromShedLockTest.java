@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** The application of docs/from-shedlock.md runs as it did with ShedLock's own providers, with each attribute. */
+/** The application of docs/migrating.md runs as it did with ShedLock's own providers, with each attribute. */
 @Timeout(60)
 class FromShedLockTest {
 

@@ -10,18 +10,26 @@ import java.util.Optional;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Publishes the method's return value as an event. Nothing is published if the method throws, or returns null or an
- * empty {@link Optional}. If it returns a stage or a future, the value is published when that completes; if it returns
- * a {@code Mono}, a {@code Flux} or another publisher, each element is published before the subscriber gets it. Of
- * Kotlin's {@code Result}, only the value of a success is published.
+ * Publishes the method's return value as an event, after its transaction has committed.
  *
- * <p>The event is published after the surrounding transaction has committed, or after the method has returned if there
- * is no transaction. A reactive transaction is seen only if the method itself is reactive. A blocking method in it
- * publishes at once, even if the transaction is then rolled back. The events of a transaction are published in the
- * order in which their methods returned, and before Spring calls the transaction's other listeners. While they are
- * published, the transaction keeps its database connection. Transactions that Spring does not manage are not seen, nor
- * those of Kafka, JMS or RabbitMQ alone. With {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own
- * listeners are called before its event is published.
+ * <pre>{@code
+ * @Transactional
+ * @CausalEvent(topic = "orders", type = "order.placed", key = "#{#result.order}")
+ * public OrderPlaced place(String order, long cents) { ... }
+ * }</pre>
+ *
+ * <p>Without a transaction, the event is published when the method has returned. Nothing is published if the method
+ * throws, or returns null or an empty {@link Optional}. The value of a stage or a future is published when that
+ * completes. Each element of a {@code Mono}, a {@code Flux} or another publisher is published before the subscriber
+ * gets it. Of Kotlin's {@code Result}, only the value of a success is published.
+ *
+ * <p>The events of a transaction are published in the order in which their methods returned, and before Spring calls
+ * the transaction's other listeners. The transaction keeps its database connection meanwhile. With
+ * {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are called first.
+ *
+ * <p>A reactive transaction is seen only if the method itself is reactive. A blocking method in it publishes at once,
+ * even if the transaction is then rolled back. Transactions that Spring does not manage are not seen, nor those of
+ * Kafka, JMS or RabbitMQ alone.
  *
  * <p>The key is computed as soon as the value is there. The value is written as JSON after the commit: an entity then
  * has its new version, and all later changes of the transaction.
@@ -30,7 +38,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * reactive transaction, the failure is logged instead. Once publishing has begun, a cancellation or an interrupt does
  * not stop it. If Synod cannot be reached, each call waits for 10 seconds, and so does its database connection.
  *
- * <p>It does not protect against a missing event: if the process dies after the commit and before the event is
+ * <p>It does not protect against a missing event: if the instance dies after the commit and before the event is
  * published, nobody publishes it. Nor is there an event if a publisher is cancelled after its work and before the
  * request, as during the commit of a {@code @Transactional} method that it calls: put both annotations on one method.
  * An event that must never be missing has to be stored in the same transaction first (outbox table).

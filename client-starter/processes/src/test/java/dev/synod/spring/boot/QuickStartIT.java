@@ -3,7 +3,6 @@ package dev.synod.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.rest.ServerProcess;
-import dev.synod.spring.LeaderOnly;
 import java.io.File;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -21,12 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Do the lines that the README shows make an empty application lead? They are read there, compiled and run. */
+/** Do the lines that the README shows give an empty application a job? They are read there, compiled and run. */
 @Timeout(120)
 class QuickStartIT {
 
     private static final Path CHECKOUT = Path.of("..", "..");
-    private static final String HEADING = "## Quick start with Spring Boot";
 
     /** As start.spring.io makes it. */
     private static final String EMPTY = """
@@ -47,7 +45,8 @@ class QuickStartIT {
     private static final String IMPORTS = """
             package demo;
 
-            import dev.synod.spring.LeaderOnly;
+            import dev.synod.spring.OncePerCluster;
+            import dev.synod.spring.aop.CurrentLease;
             import org.springframework.scheduling.annotation.EnableScheduling;
             import org.springframework.scheduling.annotation.Scheduled;
             import org.springframework.stereotype.Component;
@@ -58,7 +57,7 @@ class QuickStartIT {
     private Path directory;
 
     @Test
-    void anEmptyApplicationLeadsByTheFiveLinesOfTheReadme() throws Exception {
+    void anEmptyApplicationRunsTheJobOfTheReadme() throws Exception {
         var reports = block("java");
         assertThat(String.join("", block("xml"))).contains("<version>" + version() + "</version>");
         var classes = compile(List.of(
@@ -71,22 +70,21 @@ class QuickStartIT {
                 var said = new ArrayList<String>();
                 for (var line = output.readLine(); line != null; line = output.readLine()) {
                     said.add(line);
-                    if (line.equals("one of us sends the reports")) {
+                    if (line.startsWith("report of ")) {
                         break;
                     }
                 }
-                assertThat(said).last().isEqualTo("one of us sends the reports");
-                assertThat(election(server)).contains("\"state\":\"leader\"");
+                assertThat(said).last().asString().startsWith("report of ");
+                assertThat(runs(server)).contains(said.get(said.size() - 1).substring("report of ".length()));
             } finally {
                 application.destroyForcibly().waitFor();
             }
         }
     }
 
-    /** The first of a language under the heading. */
+    /** The first of a language. */
     private static List<String> block(String language) throws IOException {
         return Files.readAllLines(CHECKOUT.resolve("README.md")).stream()
-                .dropWhile(line -> !line.equals(HEADING))
                 .dropWhile(line -> !line.equals("```" + language))
                 .skip(1)
                 .takeWhile(line -> !line.equals("```"))
@@ -125,8 +123,8 @@ class QuickStartIT {
                 .start();
     }
 
-    private static String election(ServerProcess server) throws IOException, InterruptedException {
-        var asked = HttpRequest.newBuilder(server.address().resolve("/v1/elections/reports")).build();
+    private static String runs(ServerProcess server) throws IOException, InterruptedException {
+        var asked = HttpRequest.newBuilder(server.address().resolve("/v1/jobs/reports/runs")).build();
         return HttpClient.newHttpClient().send(asked, BodyHandlers.ofString()).body();
     }
 

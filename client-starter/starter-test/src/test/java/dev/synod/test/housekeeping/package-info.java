@@ -1,5 +1,5 @@
 /**
- * The application of {@code docs/from-shedlock.md}, which has moved from ShedLock's own providers to Synod.
+ * The application of {@code docs/migrating.md}, which has moved from ShedLock's own providers to Synod.
  *
  * <p>Door: {@link Housekeeping}. Imports: ShedLock, Spring, the starter.
  *

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Does the operators' page list what there is? */
 class OperatingPageTest {
 
-    private static final Path PAGE = Path.of("..", "..", "docs", "operating-applications.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "monitoring.md");
 
     @Test
     void eachObservationIsOnThePageWithItsKeysAndOutcomes() {
@@ -31,12 +31,12 @@ class OperatingPageTest {
                         quoted(Stream.of(one.getHighCardinalityKeyNames()).map(KeyName::asString))))
                 .toList();
 
-        assertThat(rows("## Observations", 4)).isEqualTo(documented);
+        assertThat(rows("## Observations of an application", 4)).isEqualTo(documented);
     }
 
     /** Names and tags. */
     static Collection<String> metersOnThePage() {
-        return new TreeSet<>(rows("## Meters", 2));
+        return new TreeSet<>(rows("## Meters of an application", 2));
     }
 
     static Collection<String> metersOf(MeterRegistry registry) {

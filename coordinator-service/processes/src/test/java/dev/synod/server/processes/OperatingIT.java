@@ -29,7 +29,7 @@ class OperatingIT {
     private static final Path ROOT = Path.of("..", "..");
     static final Path DASHBOARD = ROOT.resolve("helm/synod/dashboards/synod.json");
     static final Path ALERTS = ROOT.resolve("helm/synod/alerts/synod.yaml");
-    private static final Path PAGE = ROOT.resolve("docs/operating.md");
+    private static final Path PAGE = ROOT.resolve("docs/monitoring.md");
 
     /** What is no meter in an expression: selectors, ranges, the labels that results are sorted by. */
     private static final Pattern BESIDE =

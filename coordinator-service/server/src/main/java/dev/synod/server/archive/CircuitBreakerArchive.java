@@ -50,7 +50,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     private static final String RESTORE = "Restore the database at synod.archive.url, and start no node meanwhile. Or"
             + " begin an empty archive: drop all tables named synod_archive_*, and restart one node.";
     private static final String USE_ANOTHER = "Set synod.archive.url to another database or schema, and restart the"
-            + " nodes. Or move the old rows away, as docs/cluster.md describes.";
+            + " nodes. Or move the old rows away, as docs/recovery.md describes.";
 
     /** A reader of the largest events may take a third of this. */
     private static final long HEAP_FOR_A_READER = 56L << 20;

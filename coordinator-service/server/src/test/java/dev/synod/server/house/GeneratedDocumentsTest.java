@@ -61,12 +61,14 @@ class GeneratedDocumentsTest {
         for (var name : ANNOTATIONS) {
             var source = sources(STARTER + "java/dev/synod/spring/", "/" + name + ".java").getFirst();
             var type = types(source).getFirst();
-            text.append("### @").append(name).append("\n\n").append(Javadoc.of(source, type)).append("\n\n");
+            text.append("### @%s%n%n%s%n%n".formatted(name, Javadoc.firstParagraph(source, type)));
             text.append("| Attribute | Default | Meaning |\n|---|---|---|\n");
             for (var member : type.getMembers()) {
                 if (member instanceof MethodTree attribute) {
                     text.append("| `%s` | %s | %s |%n".formatted(
-                            attribute.getName(), code(attribute.getDefaultValue()), Javadoc.of(source, attribute)));
+                            attribute.getName(),
+                            code(attribute.getDefaultValue()),
+                            Javadoc.firstParagraph(source, attribute)));
                 }
             }
             text.append('\n');
@@ -82,14 +84,15 @@ class GeneratedDocumentsTest {
         new GeneratedPart(REFERENCE, "annotations").mustBe(text.toString());
     }
 
-    /** FromShedLockTest runs it. */
     @Test
-    void thePageForShedLocksUsersHasAnApplicationThatIsTested() throws IOException {
-        var folder = "client-starter/starter-test/src/test/java/dev/synod/test/housekeeping/";
-        var source = repository.text(Path.of(folder, "Housekeeping.java")).orElseThrow();
-        var application = source.substring(source.indexOf("@SpringBootApplication\n"));
+    void theReferenceHasEachPublicException() throws IOException {
+        var names = sources(STARTER + "java/", "Exception.java").stream()
+                .map(source -> types(source).getFirst())
+                .filter(type -> type.getModifiers().getFlags().contains(Modifier.PUBLIC))
+                .map(type -> "`" + type.getSimpleName())
+                .toList();
 
-        new GeneratedPart("docs/from-shedlock.md", "application").mustBe("```java\n" + application + "```\n");
+        assertThat(repository.text(Path.of(REFERENCE)).orElseThrow()).contains(names);
     }
 
     @Test
@@ -135,9 +138,10 @@ class GeneratedDocumentsTest {
     @Test
     void theReferenceHasTheTablesOfAnApplication() throws IOException {
         var text = new StringBuilder("```sql\n");
-        for (var folder : List.of("fence", "listener")) {
-            var script = Path.of(STARTER + "resources/dev/synod/spring/" + folder + "/schema-postgresql.sql");
-            text.append(repository.text(script).orElseThrow());
+        for (var script : repository.files()) {
+            if (script.startsWith(STARTER + "resources") && script.toString().endsWith("postgresql.sql")) {
+                text.append(repository.text(script).orElseThrow());
+            }
         }
 
         new GeneratedPart(REFERENCE, "tables").mustBe(text.append("```\n").toString());
@@ -207,7 +211,7 @@ class GeneratedDocumentsTest {
         var constants = new TreeMap<String, String>();
         for (var member : type.getMembers()) {
             if (member instanceof VariableTree constant) {
-                constants.put(constant.getName().toString(), Javadoc.of(source, constant));
+                constants.put(constant.getName().toString(), Javadoc.firstParagraph(source, constant));
             }
         }
         return constants;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Reads Javadoc comments from sources, as Markdown in one line. */
 final class Javadoc {
 
-    private static final Pattern BLOCK_TAG = Pattern.compile("\n@(?=\\w)");
+    private static final Pattern BLOCK_TAG = Pattern.compile("\n@(?=[a-z])");
 
     private Javadoc() {}
 
@@ -19,7 +19,7 @@ final class Javadoc {
 
     /** The first paragraph of that text. */
     static String firstParagraph(Source source, Tree declared) {
-        return markdown(BLOCK_TAG.split(comment(source, declared), 2)[0].split("<p>", 2)[0]);
+        return markdown(BLOCK_TAG.split(comment(source, declared), 2)[0].split("<p>|<pre>", 2)[0]);
     }
 
     /** What the comment of a record says of one component, as a sentence. */
@@ -42,9 +42,10 @@ final class Javadoc {
     }
 
     private static String markdown(String text) {
-        return text.replaceAll("\\{@link\\s+([^}]+)}", "`$1`")
+        return text.replaceAll("\\{@link\\s+#(\\w+)[^}]*}", "`$1`")
+                .replaceAll("\\{@link\\s+([\\w.]+)#(\\w+)[^}]*}", "`$1.$2`")
+                .replaceAll("\\{@link\\s+([^}]+)}", "`$1`")
                 .replaceAll("\\{@code\\s+((?:[^{}]|\\{[^{}]*})+)}", "`$1`")
-                .replaceAll("`(\\w*)#(\\w+)[^`]*`", "`$1.$2`")
                 .replace("<p>", " ")
                 .replace("|", "\\|")
                 .replaceAll("\\s+", " ")

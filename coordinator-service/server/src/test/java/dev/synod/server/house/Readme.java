@@ -21,6 +21,11 @@ public record Readme(List<String> lines) {
         return new Readme(Repository.here().text(Path.of(path)).orElseThrow().lines().toList());
     }
 
+    /** The paths of all pages. */
+    public static List<String> paths() throws IOException {
+        return Repository.here().files().stream().map(Path::toString).filter(path -> path.endsWith(".md")).toList();
+    }
+
     /**
      * A fenced block.
      *
@@ -51,7 +56,7 @@ public record Readme(List<String> lines) {
     }
 
     /** What a reader may paste, in order. */
-    List<String> commands() {
+    public List<String> commands() {
         return blocks().stream()
                 .filter(block -> block.language().equals("sh"))
                 .flatMap(block -> block.lines().stream())

@@ -78,7 +78,7 @@ final class FailoverCheck {
         if (settings.onFailover() == DatabaseSettings.OnFailover.STOP) {
             throw new JournalRefusedException(what + ". If it lost data, node " + key.node() + " has forgotten"
                     + " votes, and a lock could be granted twice. Then replace the node, or restore a backup if half of"
-                    + " the voters or more used this database: docs/cluster.md. If it lost none, run \"update"
+                    + " the voters or more used this database: docs/recovery.md. If it lost none, run \"update"
                     + " synod_journal_timeline set timeline = " + now + " where timeline = " + before + "\" in it, and"
                     + " start the node again. With synchronous standbys, set synod.journal.on-failover=continue."
                     + " In any case, make sure that the old primary cannot come back");

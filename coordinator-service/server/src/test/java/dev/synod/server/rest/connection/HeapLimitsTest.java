@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HeapLimitsTest {
 
     @ParameterizedTest
-    @ValueSource(ints = {64, 256, 512})
+    @ValueSource(ints = {64, 256, 384, 512})
     void areThoseThatOperatorsRead(int megabytes) throws IOException {
         var limits = HeapLimits.of((long) megabytes << 20, Integer.MAX_VALUE, HeapLimits.CONNECTION_BYTES);
 
-        assertThat(Files.readAllLines(Path.of("../../docs/operating.md")))
+        assertThat(Files.readAllLines(Path.of("../../docs/limits.md")))
                 .contains(String.format(
                         Locale.US,
                         "| %d MB | %,d | %,d | %,d | %d MB |",

@@ -4,28 +4,43 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Do the README and the pages behind it tell the truth? {@code ReadmeIT} tries their requests. */
-class ReadmeTest {
+/**
+ * Do the README and the pages behind it tell the truth? {@code ReadmeIT} tries their requests, and
+ * {@code ManualCommandsTest} parses their commands.
+ */
+class ManualTest {
 
     private static final String PROCESSES = "coordinator-service/processes/src/test/java/dev/synod/server/processes/";
+    private static final String TEST_KIT = "client-starter/starter-test/src/test/java/dev/synod/test/";
 
-    /** Pages with commands for users. */
-    private static final List<String> PAGES =
-            List.of("README.md", "docs/http.md", "docs/cluster.md", "docs/guarantees.md");
+    /** The tested sources from which pages take their examples. {@code QuickStartIT} compiles that of the README. */
+    private static final List<String> EXAMPLES = List.of(
+            TEST_KIT + "manual",
+            TEST_KIT + "housekeeping",
+            TEST_KIT + "OwnLockProviderTest.java",
+            "client-starter/processes/src/test/java/dev/synod/spring/container/SynodContainerIT.java",
+            "client-starter/kotlin/src/test",
+            "docs/workers");
+
+    private static final List<String> LANGUAGES = List.of("java", "kotlin", "python", "js");
+
+    /** Pages whose commands all have a test that runs them. */
+    private static final List<String> PAGES = List.of(
+            "README.md", "docs/http.md", "docs/cluster.md", "docs/recovery.md", "docs/tools.md", "docs/guarantees.md");
 
     /** Who runs each of their commands that is no curl, by file and by what stands there. */
     private static final Map<String, List<String>> RUN_BY = Map.ofEntries(
-            entry("./synod install", List.of("scripts/quickstart", "./synod install")),
-            entry("./synod demo", List.of(".ci/run", "./synod demo --once")),
             entry("mvn verify", List.of(".ci/run", "mvn -B -ntp verify")),
             entry("./synod server", List.of(PROCESSES + "ReadmeIT.java", "new ClusterOfProcesses(\"readme\", 1)")),
             entry(
@@ -40,7 +55,7 @@ class ReadmeTest {
             entry(
                     "./synod lead reports -- ./reports.sh",
                     List.of(PROCESSES + "CommandLineIT.java", "start(\"lead\", \"reports\"")),
-            entry("./synod locks", List.of(PROCESSES + "CommandLineIT.java", "run(\"locks\"")),
+            entry("./synod locks --prefix billing.", List.of(PROCESSES + "CommandLineIT.java", "run(\"locks\"")),
             entry("./synod status", List.of(PROCESSES + "CommandLineIT.java", "\"status\"")),
             entry(
                     "./synod server --synod.node.id=1"
@@ -56,6 +71,11 @@ class ReadmeTest {
                     List.of(PROCESSES + "GrowthIT.java", "\"--synod.peer.advertised=")),
             entry("./synod members add 4 10.0.0.4:7172", List.of(PROCESSES + "GrowthIT.java", "\"add\"")),
             entry("./synod members remove 2", List.of(PROCESSES + "LastingIT.java", "\"remove\"")),
+            entry(
+                    "./synod members settle 10.0.0.1:7172 10.0.0.3:7172 10.0.0.4:7172",
+                    List.of("helm/synod/templates/_settle.tpl", "settle")),
+            entry("./synod upgrade", List.of(PROCESSES + "UpgradeEndurance.java", "\"upgrade\"")),
+            entry("./synod upgrade --finish", List.of(PROCESSES + "UpgradeEndurance.java", "\"--finish\"")),
             entry("./synod found --without 3", List.of(PROCESSES + "FoundIT.java", "run(\"found\", \"--without\"")),
             entry("./synod transfer --to 3", List.of(PROCESSES + "LastingIT.java", "\"transfer\"")),
             entry("./synod snapshot backup.snapshot", List.of(PROCESSES + "LastingIT.java", "\"snapshot\"")),
@@ -67,26 +87,27 @@ class ReadmeTest {
             entry("./synod simulate --seed 7", List.of(".ci/run", "./synod simulate --seed")),
             entry("./synod simulate --soak 10m", List.of(".ci/run", "./synod simulate --soak")));
 
-    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]+))?\\)");
+    private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md");
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
     private final Repository repository = Repository.here();
 
     @Test
-    void isShortEnoughToBeRead() throws IOException {
-        assertThat(Readme.ofThisCheckout().lines()).hasSizeLessThanOrEqualTo(120);
+    void theReadmeIsShortAndBeginsWithWhatToType() throws IOException {
+        var lines = Readme.ofThisCheckout().lines();
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(120);
+        assertThat(String.join("\n", lines.subList(0, 40))).contains("./synod server", "mvn verify", "@OncePerCluster");
     }
 
-    /** What somebody looks for who has ShedLock today. */
     @Test
-    void answersANewcomersQuestions() throws IOException {
-        var text = String.join("\n", Readme.ofThisCheckout().lines());
+    void theReadmeLinksEachPage() throws IOException {
+        var readme = String.join("\n", Readme.ofThisCheckout().lines());
 
-        assertThat(text)
-                .contains("## Coming from ShedLock?", "## Why a fencing token?", "## Is Synod for you?")
-                .contains("Use something else if")
-                .contains("synod.client.mode=embedded", "<artifactId>synod-embedded</artifactId>");
-        assertThat(text.indexOf("@LeaderOnly")).as("the quick start is on the first screen").isBetween(0, 2_000);
+        assertThat(Readme.paths())
+                .filteredOn(page -> !page.equals("README.md"))
+                .allSatisfy(page -> assertThat(readme).contains("](" + page + ")"));
     }
 
     @Test
@@ -105,13 +126,62 @@ class ReadmeTest {
     }
 
     @Test
-    void everyLinkLeadsSomewhere() throws IOException {
-        for (var page : repository.files().stream().filter(path -> path.toString().endsWith(".md")).toList()) {
-            var folder = Optional.ofNullable(page.getParent()).orElse(Path.of(""));
-            assertThat(LINK.matcher(repository.text(page).orElseThrow()).results().map(match -> match.group(1)))
-                    .as("%s", page)
-                    .allSatisfy(link -> assertThat(repository.root().resolve(folder).resolve(link)).exists());
+    void everyExampleIsAPartOfATestedSource() throws IOException {
+        var sources = new StringBuilder();
+        for (var path : repository.files()) {
+            if (EXAMPLES.stream().anyMatch(path::startsWith)) {
+                sources.append(withoutIndentation(repository.text(path).orElse("").lines().toList()));
+            }
         }
+        var examples = new ArrayList<String>();
+        for (var page : Readme.paths()) {
+            Readme.page(page).blocks().stream()
+                    .filter(block -> LANGUAGES.contains(block.language()))
+                    .skip(page.equals("README.md") ? 1 : 0)
+                    .forEach(block -> examples.add(withoutIndentation(block.lines())));
+        }
+
+        assertThat(examples).isNotEmpty().filteredOn(example -> sources.indexOf(example) < 0).isEmpty();
+    }
+
+    private static String withoutIndentation(List<String> lines) {
+        return lines.stream().map(String::strip).collect(Collectors.joining("\n", "\n", "\n"));
+    }
+
+    @Test
+    void everyLinkLeadsToItsFileAndHeading() throws IOException {
+        var broken = new ArrayList<String>();
+        for (var page : Readme.paths()) {
+            for (var link : LINK.matcher(repository.text(Path.of(page)).orElseThrow()).results().toList()) {
+                var target = link.group(1).isEmpty() ? Path.of(page) : Path.of(page).resolveSibling(link.group(1));
+                if (!Files.exists(repository.root().resolve(target))
+                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
+                    broken.add(page + ": " + link.group());
+                }
+            }
+        }
+
+        assertThat(broken).isEmpty();
+    }
+
+    /** As GitHub makes them of the headings. */
+    private static List<String> anchors(Path page) throws IOException {
+        return Readme.page(page.toString()).lines().stream()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.replaceAll("[^\\w -]", "").strip().replace(' ', '-').toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    @Test
+    void everyPageThatAMessageOrACommentNamesIsThere() throws IOException {
+        var missing = new ArrayList<String>();
+        for (var path : repository.files()) {
+            NAMED_PAGE.matcher(repository.text(path).orElse("")).results()
+                    .filter(page -> !Files.exists(repository.root().resolve(page.group())))
+                    .forEach(page -> missing.add(path + ": " + page.group()));
+        }
+
+        assertThat(missing).isEmpty();
     }
 
     @Test
