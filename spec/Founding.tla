@@ -30,6 +30,11 @@
 (* bound to its attempt need not wait for it: once a majority of the disks *)
 (* of a record have told that they adopted it, no other can have one.      *)
 (*                                                                         *)
+(* The record also names the first slot of the ledger. The founder takes   *)
+(* it from its clock, so that fencing tokens are larger than those of any  *)
+(* earlier cluster, and always above the backup that the disks hold. No    *)
+(* other clock counts: a token must be the same on all nodes.              *)
+(*                                                                         *)
 (* A disk may be replaced at any time, and the old one may go on as if     *)
 (* nothing had happened: a machine that was cut off, for instance. What    *)
 (* cannot be told apart from a new cluster is a majority of new disks.     *)
@@ -39,7 +44,9 @@ EXTENDS Integers, FiniteSets
 CONSTANTS Disk,     \* all disks that are ever used
           Place(_), \* Place(d): the node whose disk this is
           Attempt,  \* the attempts to found, in their order: whole numbers above zero
-          Asker(_)  \* Asker(a): the disk whose node opens attempt a
+          Asker(_), \* Asker(a): the disk whose node opens attempt a
+          Time,     \* what a clock may show, rightly or not: whole numbers
+          Backup    \* the last slot of the state that was restored on the disks; 0 if none
 
 VARIABLES bound,  \* bound[d]: the last attempt that d has answered or opened; durable
           record, \* record[d]: the founding record that d has adopted, or None; durable.
@@ -52,10 +59,10 @@ vars == <<bound, record, msgs>>
 Node == {Place(d) : d \in Disk}
 
 \* A disk that has adopted nothing.
-None == [attempt |-> 0, disks |-> {}]
+None == [attempt |-> 0, disks |-> {}, first |-> 0]
 
-\* What a record may be: an attempt, and a disk for each node.
-Record == {r \in [attempt : Attempt, disks : SUBSET Disk] :
+\* What a record may be: an attempt, a disk for each node, and the first slot.
+Record == {r \in [attempt : Attempt, disks : SUBSET Disk, first : Time \cup {Backup + 2}] :
              \A n \in Node : Cardinality({d \in r.disks : Place(d) = n}) = 1}
 
 \* What a message may be. Founded tells a record; if this names the disk that tells it,
@@ -108,6 +115,14 @@ ToRepeat(records) == {r \in records : \A other \in records : other.attempt <= r.
 \* A disk that has adopted a record is not empty any more.
 IsEmpty(d) == record[d] = None
 
+\* The first slot of a new record. One slot at least is left out after the backup: a disk
+\* that has the backup and not the record then cannot learn decrees, only a snapshot.
+Beginning(now) == IF now > Backup + 1 THEN now ELSE Backup + 2
+
+\* The first slot of a record that a founder tells again, or that a disk adopts.
+Repeated(r) == r.first
+Adopted(r) == r.first
+
 -----------------------------------------------------------------------------
 
 \* At first every disk is new.
@@ -143,9 +158,10 @@ Found(a, disks) ==
   /\ disks \subseteq Empty(a)
   /\ HeardEnough(disks)
   /\ \A d, e \in disks : Place(d) = Place(e) => d = e
-  /\ LET r == [attempt |-> a, disks |-> disks]
-     IN /\ record' = [record EXCEPT ![Asker(a)] = r]
-        /\ msgs' = msgs \cup {[type |-> "Founded", record |-> r, disk |-> Asker(a)]}
+  /\ \E now \in Time :
+       LET r == [attempt |-> a, disks |-> disks, first |-> Beginning(now)]
+       IN /\ record' = [record EXCEPT ![Asker(a)] = r]
+          /\ msgs' = msgs \cup {[type |-> "Founded", record |-> r, disk |-> Asker(a)]}
   /\ UNCHANGED bound
 
 \* Every node has answered the founder, and some disks have told a record: the founder
@@ -156,7 +172,7 @@ Repeat(a, told) ==
   /\ MayTell(a)
   /\ HeardEnough(Empty(a) \cup {m.disk : m \in told})
   /\ \E old \in ToRepeat({m.record : m \in told}) :
-       LET r == [attempt |-> a, disks |-> old.disks]
+       LET r == [attempt |-> a, disks |-> old.disks, first |-> Repeated(old)]
        IN /\ record' = IF Asker(a) \in r.disks THEN [record EXCEPT ![Asker(a)] = r] ELSE record
           /\ msgs' = msgs \cup {[type |-> "Founded", record |-> r, disk |-> Asker(a)]}
   /\ UNCHANGED bound
@@ -167,8 +183,9 @@ Adopt(d, m) ==
   /\ d \in m.record.disks
   /\ IsEmpty(d)
   /\ MayAdopt(d, m.record)
-  /\ record' = [record EXCEPT ![d] = m.record]
-  /\ msgs' = msgs \cup {[type |-> "Founded", record |-> m.record, disk |-> d]}
+  /\ LET r == [m.record EXCEPT !.first = Adopted(m.record)]
+     IN /\ record' = [record EXCEPT ![d] = r]
+        /\ msgs' = msgs \cup {[type |-> "Founded", record |-> r, disk |-> d]}
   /\ UNCHANGED bound
 
 Next == \/ \E a \in Attempt : \/ Ask(a)
@@ -186,8 +203,13 @@ Established(disks) == IsMajority({d \in disks : record[d].disks = disks})
 \* The disks of each record that was ever told.
 Founded == {m.record.disks : m \in {n \in msgs : n.type = "Founded"}}
 
-\* The cluster begins once.
-FOUNDED_ONCE == \A one, other \in Founded : Established(one) /\ Established(other) => one = other
+\* The cluster begins once, and at one slot.
+FOUNDED_ONCE ==
+  /\ \A one, other \in Founded : Established(one) /\ Established(other) => one = other
+  /\ \A d, e \in Disk : record[d].disks = record[e].disks => record[d].first = record[e].first
+
+\* Whatever the founder's clock shows, no slot of the backup is used again.
+TOKEN_GROWS == \A d \in Disk : IsEmpty(d) \/ record[d].first > Backup
 
 \* Once the cluster has begun, no disk that belongs to it is shut out for ever.
 NONE_SHUT_OUT ==

@@ -25,4 +25,10 @@ RepeatsNothing(records) == {}
 
 \* A founder may tell several records in one attempt.
 TellsAgain(a) == TRUE
+
+\* A node looks at its own clock for the first slot of a record that it has heard of.
+ByOwnClock(r) == Beginning(CHOOSE now \in Time : TRUE)
+
+\* The founder trusts its clock, also if that is behind the backup.
+ByClockAlone(now) == now
 =============================================================================
