@@ -1,6 +1,5 @@
 package dev.synod.embedded;
 
-import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.Coordinator;
 import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
@@ -9,21 +8,13 @@ import dev.synod.node.NodeLoop;
 import dev.synod.node.NodePorts;
 import dev.synod.node.NodeSettings;
 import dev.synod.node.NodeStatus;
-import dev.synod.node.Snapshot;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.SnapshotContents;
-import dev.synod.paxos.Configuration;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
-import dev.synod.paxos.Slot;
-import dev.synod.paxos.SnapshotMetadata;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -231,13 +222,19 @@ public final class EmbeddedCluster implements AutoCloseable {
         public long nanos() {
             return origin() + ahead.get();
         }
+
+        /** Also under a test's clock, because a database may remember the fencing tokens of earlier runs. */
+        @Override
+        public long wallMicros() {
+            return ChronoUnit.MICROS.between(Instant.ofEpochSecond(0), Instant.now());
+        }
     }
 
     private static Node presiding(HeadStart clock) {
         var members = new TreeMap<>(Map.of(ALONE, "localhost:0"));
         var settings = NodeSettings.founding(ALONE, members, PACE, NodeSettings.Limits.STANDARD);
-        var node = new Node(
-                settings, new NodePorts(founded(members), (to, message) -> {}, clock, bound -> 0, Runnable::run));
+        var journal = MemoryJournal.ofTemporaryCluster();
+        var node = new Node(settings, new NodePorts(journal, (to, message) -> {}, clock, bound -> 0, Runnable::run));
         for (int turns = 0; turns < TURNS_TO_PRESIDE; turns++) {
             node.turn();
             if (node.status().role() == NodeStatus.Role.PRESIDING && node.status().ready()) {
@@ -246,19 +243,5 @@ public final class EmbeddedCluster implements AutoCloseable {
             clock.ahead.addAndGet(PACE.heartbeat().toNanos());
         }
         throw new IllegalStateException("the embedded cluster did not elect a president: " + node.status());
-    }
-
-    /**
-     * Returns the journal of a new cluster. Its slots start at the milliseconds since 1970, so its fencing tokens are
-     * larger than those that a database remembers from earlier runs of the application.
-     */
-    private static MemoryJournal founded(SortedMap<NodeId, String> members) {
-        var initial = Configuration.founding(members).raisedTo(FeatureLevel.NEWEST);
-        var through = new Slot(System.currentTimeMillis());
-        var empty = new SnapshotContents(SnapshotMetadata.of(initial), new CoordinationState());
-        var journal = MemoryJournal.ofTemporaryCluster();
-        journal.storeSnapshot(new Snapshot(through, SnapshotCodec.encode(empty.raised(through, initial))));
-        journal.compactTo(through, List.of());
-        return journal;
     }
 }

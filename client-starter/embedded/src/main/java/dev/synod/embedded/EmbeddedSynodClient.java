@@ -18,6 +18,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
@@ -46,6 +47,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -74,6 +76,12 @@ public final class EmbeddedSynodClient implements SynodClient {
         elections = new ElectionService(node);
         runs = new RunService(node, InstantSource.system());
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
+    }
+
+    /** An embedded cluster is never restored, so one call is enough. */
+    @Override
+    public void onFirstPositions(Consumer<FirstPositions> listener) {
+        listener.accept(connection.node().firstPositions());
     }
 
     /** Cuts the connection. Waiting requests lose their answers, and new ones fail. */

@@ -1,10 +1,10 @@
 package dev.synod.client;
 
 import dev.synod.api.DurationText;
-import dev.synod.api.Generations;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Session;
+import dev.synod.api.clock.FirstPositions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +83,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         notifier = new SerialExecutor(executor);
         pauses = new PauseDetector(timers, Duration.ofMillis(500));
         pauses.onPause(length -> look());
-        client.onPosition(this::endIfRestored);
+        client.onFirstPositions(this::endIfRestored);
     }
 
     /**
@@ -227,13 +227,13 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     }
 
     /** A restored cluster may know the session, but not what it has released, read or published since the backup. */
-    private void endIfRestored(long position) {
+    private void endIfRestored(FirstPositions firsts) {
         closers.keySet().stream()
-                .filter(kept -> Generations.isLater(position, kept.openedPosition()))
+                .filter(kept -> kept.openedPosition() < firsts.first())
                 .forEach(ActiveSession::markRestored);
         var now = active;
-        if (now.isPresent() && Generations.isLater(position, now.get().openedPosition())) {
-            LOG.warn("the cluster was restored from a backup, so the session {} is given up", now.get().session());
+        if (now.isPresent() && now.get().openedPosition() < firsts.first()) {
+            LOG.warn("the cluster is new or was restored, so the session {} is given up", now.get().session());
             now.get().markRestored();
             ended(now.get());
         }

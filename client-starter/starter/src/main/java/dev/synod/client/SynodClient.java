@@ -12,6 +12,7 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.Event;
@@ -20,7 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 /**
  * The requests of Synod's API, one method each. Each method waits for the answer. If the API allows a request to be
@@ -89,8 +90,8 @@ public interface SynodClient {
     Relation relation(String event, String other);
 
     /**
-     * Calls the listener with the ledger position of each successful answer, before its request returns. That is how a
-     * process notices a restore. A client that wraps another one must pass this on.
+     * Tells the listener where the cluster began that gave a successful answer, before the request returns. That is how
+     * a process notices a restore or a new cluster. A client that wraps another one must pass this on.
      */
-    default void onPosition(LongConsumer listener) {}
+    default void onFirstPositions(Consumer<FirstPositions> listener) {}
 }

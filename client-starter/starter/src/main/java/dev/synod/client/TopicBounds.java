@@ -1,6 +1,5 @@
 package dev.synod.client;
 
-import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Event;
 import java.util.Optional;
@@ -61,18 +60,18 @@ public record TopicBounds(Events events, String topic) {
     }
 
     /**
-     * The last sequence up to {@code passed} whose event is older than each restore since the position {@code before}.
+     * The last sequence up to {@code passed} whose event is older than the restore at the position {@code restored}.
      * If deleted events hide it, the result is before a deleted event, so that a reader learns of the gap. But it is
      * {@code passed} if that event itself is deleted: else each reader at the end of an emptied topic would stop.
      */
-    public long lastBeforeRestore(long before, long passed) {
+    public long lastBeforeRestore(long restored, long passed) {
         long atLeast = 0;
         long atMost = passed;
         boolean isDeleted = false;
         long guess = passed;
         while (atLeast < atMost) {
             try {
-                if (after(guess - 1).filter(event -> !Generations.isLater(event.position(), before)).isPresent()) {
+                if (after(guess - 1).filter(event -> event.position() < restored).isPresent()) {
                     atLeast = guess;
                     isDeleted = false;
                 } else {

@@ -14,6 +14,7 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.Event;
@@ -25,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A client that answers as the test says; where it says nothing, sessions live and nobody else is reached. */
@@ -66,7 +67,7 @@ class ScriptedClient implements SynodClient {
     int openedSessions;
 
     /** Takes the position of an answer. */
-    LongConsumer positions = position -> {};
+    Consumer<FirstPositions> positions = firsts -> {};
 
     static SynodException.Refused refused(ProblemType type) {
         return new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
@@ -280,7 +281,7 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
-    public void onPosition(LongConsumer listener) {
+    public void onFirstPositions(Consumer<FirstPositions> listener) {
         positions = listener;
     }
 }

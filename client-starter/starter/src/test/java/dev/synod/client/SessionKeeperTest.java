@@ -2,8 +2,8 @@ package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.SynodSession.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,10 +148,10 @@ class SessionKeeperTest {
     @Test
     void aRestoreEndsTheSessionHereAtOnceButLeavesItToExpireInTheCluster() {
         var lease = lease();
-        client.positions.accept(Generations.LENGTH - 1);
+        client.positions.accept(FirstPositions.ONE);
         assertThat(lease.isValid()).isTrue();
 
-        client.positions.accept(Generations.LENGTH + 9);
+        client.positions.accept(FirstPositions.ONE.restoredAt(500));
         assertThat(lease.isValid()).isFalse();
 
         timers.run();
@@ -167,7 +167,7 @@ class SessionKeeperTest {
         keeper.afterWork(() -> isOver.set(true));
         assertThat(isOver).isFalse();
 
-        client.positions.accept(Generations.LENGTH + 9);
+        client.positions.accept(FirstPositions.ONE.restoredAt(500));
         timers.advance(Duration.ofSeconds(4));
 
         assertThat(isOver).isTrue();

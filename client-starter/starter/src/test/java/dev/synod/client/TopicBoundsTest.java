@@ -2,7 +2,6 @@ package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.api.Generations;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalStamp;
@@ -60,6 +59,8 @@ class TopicBoundsTest {
     /** Has three events on each page, and gets {@code growth} new ones before each request. */
     private static final class Topic implements Events {
 
+        private static final long RESTORED = 100_000_000;
+
         private final long kept;
         private final long growth;
         private long last;
@@ -74,11 +75,11 @@ class TopicBoundsTest {
 
         long lastBeforeRestore(long inBackup, long passed) {
             this.inBackup = inBackup;
-            return new TopicBounds(this, "orders").lastBeforeRestore(3, passed);
+            return new TopicBounds(this, "orders").lastBeforeRestore(RESTORED, passed);
         }
 
         private long position(long sequence) {
-            return sequence > inBackup ? Generations.LENGTH + sequence : sequence;
+            return sequence > inBackup ? RESTORED + sequence : sequence;
         }
 
         long latest() {

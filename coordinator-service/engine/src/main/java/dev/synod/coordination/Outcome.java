@@ -57,6 +57,9 @@ public sealed interface Outcome {
 
     record SessionEnded(SessionId session, Position endedPosition) implements Outcome {}
 
+    /** The session is open only because the backup had it: its holds stay taken for one time to live. */
+    record SessionOfBackup(SessionId session) implements Outcome {}
+
     /** The session is not open. It either never existed, or ended so long ago that this is no longer stored. */
     record SessionForgotten(SessionId session) implements Outcome {}
 

@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StateChange;
@@ -26,6 +27,7 @@ final class AppliedState {
     private final WatchList watches = new WatchList();
     private final Supplier<Slot> applied;
     private CoordinationState state = new CoordinationState();
+    private volatile FirstPositions firstPositions = state.firstPositions();
 
     /** Creates the empty state. {@code applied} returns the last applied slot. */
     AppliedState(Supplier<Slot> applied) {
@@ -40,7 +42,19 @@ final class AppliedState {
     /** Replaces the state with a snapshot's. */
     void replace(CoordinationState state) {
         this.state = state;
+        firstPositions = state.firstPositions();
         watches.allChanged();
+    }
+
+    /** See {@link CoordinationState#beginCluster}. */
+    void begin(Slot first) {
+        state.beginCluster(new Position(first.number()));
+        firstPositions = state.firstPositions();
+    }
+
+    /** Any thread may call this. */
+    FirstPositions firstPositions() {
+        return firstPositions;
     }
 
     /** Returns the state itself. Other threads may read it while no decree is delivered. */

@@ -8,6 +8,7 @@ import dev.synod.paxos.Decree;
 import dev.synod.paxos.Effect;
 import dev.synod.paxos.Effect.BallotConfirmed;
 import dev.synod.paxos.Effect.Deliver;
+import dev.synod.paxos.Effect.Founded;
 import dev.synod.paxos.Effect.OutOfReach;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Effect.PresidentHeard;
@@ -33,6 +34,9 @@ final class ConsensusDriver {
 
     /** Receives the results of Paxos. */
     interface Listener {
+
+        /** The ledger has skipped to its first slot. Called before any decree, unless a snapshot covers that. */
+        void began(Slot first);
 
         /** A decree was chosen. Called in slot order, without gaps, once for each slot. */
         void chosen(Slot slot, Decree decree);
@@ -87,7 +91,7 @@ final class ConsensusDriver {
         heartbeat = settings.heartbeat().toNanos();
         var limits = settings.limits();
         paxos = new PaxosNode(self, ports.journal().disk(), limits.inFlight(), limits.messages(), ports.trace());
-        right = new VotingRight(self, ports.journal(), paxos, settings.level());
+        right = new VotingRight(self, ports, paxos, settings.level());
         delivery = new DecreeDelivery(listener, right, ports.clock(), counters.commands());
         now = ports.clock().nanos();
         patience = new Patience(settings, ports.random(), now);
@@ -106,6 +110,7 @@ final class ConsensusDriver {
             delivery.skipTo(metadata);
         });
         ports.journal().replay(right::restore);
+        right.record().ifPresent(delivery::begin);
         if (paxos.isFounded()) {
             FeatureLevel.refuseTooOld("the journal of node " + self, paxos.configuration());
         }
@@ -262,6 +267,9 @@ final class ConsensusDriver {
                 case Persist written -> {
                     writer.append(written);
                     patience.appended(written, now);
+                    if (written instanceof Founded founded) {
+                        delivery.begin(founded);
+                    }
                 }
                 case Send send -> writer.hold(send);
                 case Deliver deliver -> delivery.add(deliver);

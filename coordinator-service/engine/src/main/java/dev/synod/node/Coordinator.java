@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -67,6 +68,9 @@ public interface Coordinator {
      * overloaded, is stalled or has ended.
      */
     CompletableFuture<Snapshot> snapshot();
+
+    /** Where the cluster began, as far as this node knows. It does not wait. */
+    FirstPositions firstPositions();
 
     /** The status of the node after the last turn of its loop. */
     NodeStatus status();

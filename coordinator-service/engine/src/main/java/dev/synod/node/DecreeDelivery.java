@@ -4,6 +4,7 @@ import dev.synod.node.metrics.CommandTimings;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Effect.Deliver;
+import dev.synod.paxos.Effect.Founded;
 import dev.synod.paxos.PaxosInvariant;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
@@ -87,6 +88,14 @@ final class DecreeDelivery {
     /** The last ballot whose opening was delivered. */
     Ballot opened() {
         return opened;
+    }
+
+    /** Skips to the first slot of the cluster, unless that is the next one or has been delivered. */
+    void begin(Founded founded) {
+        if (founded.first().isAbove(delivered.next())) {
+            delivered = founded.first().before();
+            listener.began(founded.first());
+        }
     }
 
     /** Continues after a snapshot, which covers everything before. */

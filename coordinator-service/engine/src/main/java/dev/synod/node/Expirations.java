@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Everything that ends by time: sessions, waits in queues and lock delays. Every node knows them. The president
@@ -93,6 +94,7 @@ final class Expirations {
     private boolean recorded;
     private SortedMap<Position, Duration> used = new TreeMap<>();
     private long stalled;
+    private Predicate<SessionId> isNeverRenewed = session -> false;
 
     // ---- on every node
 
@@ -184,6 +186,11 @@ final class Expirations {
         running.forEach((expiring, run) -> count(expiring, run, now));
     }
 
+    /** Lets these sessions end after one time to live, whatever their clients send. */
+    void neverRenew(Predicate<SessionId> sessions) {
+        isNeverRenewed = sessions;
+    }
+
     /** Forgets the recorded ages, because a presidency has opened: its president may renew sessions. */
     void forgetAges() {
         used = new TreeMap<>();
@@ -258,7 +265,7 @@ final class Expirations {
             var run = running.get(new Expiring.OfSession(session));
             if (mustWait(session)) {
                 postponed.add(session);
-            } else if (counting && run != null) {
+            } else if (counting && run != null && !isNeverRenewed.test(session)) {
                 run.deadline = now - stalled + run.nanos; // takeExpired() corrects the queue later
                 run.renewed = true;
             }

@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -256,6 +257,11 @@ public final class Node implements Coordinator, Transport.Inbox {
             put(() -> input.accept(answer), refusal);
         }
         return answer;
+    }
+
+    @Override
+    public FirstPositions firstPositions() {
+        return core.firstPositions();
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.synod.node;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 
 /** The clock of the node's machine. */
 public interface NodeClock {
@@ -8,6 +10,11 @@ public interface NodeClock {
     /** Monotonic nanoseconds from an arbitrary origin. The node uses them for all timeouts. */
     long nanos();
 
-    /** Wall-clock time, for people only. The node decides nothing by it. */
+    /** Wall-clock time. No timeout depends on it. */
     Instant wall();
+
+    /** Microseconds since 1970. A cluster that this node founds takes them for its first position. */
+    default long wallMicros() {
+        return TimeUnit.MICROSECONDS.convert(Duration.between(Instant.ofEpochSecond(0), wall()));
+    }
 }

@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
@@ -301,6 +302,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     // ---- from ConsensusDriver
 
     @Override
+    public void began(Slot first) {
+        state.begin(first);
+    }
+
+    @Override
     public void chosen(Slot slot, Decree decree) {
         switch (decree) {
             case Decree.NoOp gap -> {} // does nothing
@@ -325,6 +331,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         redirectRequests(ballot);
         if (consensus.isPresiding() && isOpen()) {
             proposals = Optional.of(new CommandBatches(ballot, settings, commands, state));
+            expirations.neverRenew(state.whole()::isOfBackup);
             expirations.start(now);
             maintenance.opened(now);
             transfer.failed();
@@ -457,6 +464,11 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
     }
 
     // ---- status
+
+    /** Any thread may call this. */
+    FirstPositions firstPositions() {
+        return state.firstPositions();
+    }
 
     NodeCounters counters() {
         return counters;

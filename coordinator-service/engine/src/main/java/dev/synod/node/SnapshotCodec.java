@@ -13,7 +13,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
@@ -117,12 +116,22 @@ public final class SnapshotCodec {
         return state.writeTo(out.skip(before)).skip(after).bytes();
     }
 
-    /** Needs only the first {@link #HEAD} bytes, and verifies nothing. Empty unless they are of this version. */
-    public static OptionalLong lastSlot(byte[] beginning) {
+    /**
+     * Reads the metadata from the bytes before the state, without the checksum. Empty if they begin no snapshot.
+     *
+     * @throws IllegalArgumentException if they begin one that is damaged or of an unknown version
+     */
+    public static Optional<SnapshotMetadata> metadata(byte[] beginning) {
         var head = ByteBuffer.wrap(beginning);
-        return head.remaining() >= HEAD && head.getLong() == MAGIC && head.getInt() == VERSION
-                ? OptionalLong.of(head.getLong())
-                : OptionalLong.empty();
+        if (head.remaining() < HEAD || head.getLong() != MAGIC) {
+            return Optional.empty();
+        }
+        try {
+            readVersion(head);
+            return Optional.of(readMetadata(head));
+        } catch (BufferUnderflowException tooShort) {
+            throw new IllegalArgumentException("the snapshot is incomplete", tooShort);
+        }
     }
 
     /**
@@ -165,10 +174,7 @@ public final class SnapshotCodec {
         if (magic != MAGIC && magic != MAGIC_OF_WRONG) {
             throw new IllegalArgumentException("this is not a Synod snapshot");
         }
-        int version = buffer.getInt();
-        if (version != VERSION) {
-            throw new IllegalArgumentException("snapshot version " + version + "; this program knows only " + VERSION);
-        }
+        readVersion(buffer);
         int end = buffer.limit() - Integer.BYTES;
         if (end < buffer.position() || buffer.getInt(end) != checksum(bytes, end)) {
             throw new IllegalArgumentException("the checksum of the snapshot is wrong: it is damaged or incomplete");
@@ -176,17 +182,29 @@ public final class SnapshotCodec {
         var difference = magic == MAGIC
                 ? Optional.<StateDigest>empty()
                 : Optional.of(new StateDigest(new Slot(buffer.getLong()), buffer.getLong()));
+        var metadata = readMetadata(buffer);
+        if (buffer.getInt() != end - buffer.position()) {
+            throw new IllegalArgumentException("the snapshot does not end with its state");
+        }
+        var state = buffer.slice(buffer.position(), end - buffer.position());
+        return new Parsed(metadata, state, difference);
+    }
+
+    private static void readVersion(ByteBuffer buffer) {
+        int version = buffer.getInt();
+        if (version != VERSION) {
+            throw new IllegalArgumentException("snapshot version " + version + "; this program knows only " + VERSION);
+        }
+    }
+
+    private static SnapshotMetadata readMetadata(ByteBuffer buffer) {
         var through = new Slot(buffer.getLong());
         var opened = new Ballot(buffer.getLong(), new NodeId(buffer.getInt()));
         var rules = new TreeMap<Slot, Configuration>();
         for (int left = buffer.getInt(); left > 0; left--) {
             rules.put(new Slot(buffer.getLong()), ConfigurationCodec.decode(part(buffer)));
         }
-        if (buffer.getInt() != end - buffer.position()) {
-            throw new IllegalArgumentException("the snapshot does not end with its state");
-        }
-        var state = buffer.slice(buffer.position(), end - buffer.position());
-        return new Parsed(new SnapshotMetadata(through, opened, rules), state, difference);
+        return new SnapshotMetadata(through, opened, rules);
     }
 
     private static byte[] part(ByteBuffer buffer) {

@@ -28,7 +28,7 @@ public record SnapshotContents(
 
     /**
      * Turns this state into the start of a new cluster. Its slots, and so its fencing tokens, start above {@code
-     * through}. Choose a slot that the old cluster never reaches.
+     * through}; the founding says how far.
      *
      * @throws IllegalArgumentException if {@code through} is not above the last slot of this snapshot
      */

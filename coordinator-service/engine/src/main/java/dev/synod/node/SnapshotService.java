@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import dev.synod.node.PeerMessage.AskPart;
 import dev.synod.node.PeerMessage.Part;
+import dev.synod.paxos.Ballot;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.Optional;
@@ -119,9 +120,9 @@ final class SnapshotService {
         return SnapshotCodec.decode(snapshot.bytes(), settings.level());
     }
 
-    /** The last slot of the newest snapshot. */
+    /** The last slot of the newest snapshot, or the last one that the founding has skipped since. */
     Slot last() {
-        return last;
+        return last.isBelow(consensus.truncated()) ? consensus.truncated() : last;
     }
 
     // ---- taking
@@ -151,10 +152,10 @@ final class SnapshotService {
 
     /** Whether the last snapshot is so many slots old, or room is needed. */
     private boolean isDue(long slots) {
-        long since = consensus.delivery().last().number() - last.number();
+        long since = consensus.delivery().last().number() - last().number();
         // A learner would have to begin again with the next snapshot.
         boolean isTeaching = sender.neededAfter().isPresent();
-        return (since >= slots || room.needsSnapshot(last))
+        return (since >= slots || room.needsSnapshot(last()))
                 && (!isTeaching || room.isTight() || since >= SLOTS_FOR_A_LEARNER * slots);
     }
 
@@ -315,7 +316,8 @@ final class SnapshotService {
 
     /** Whether the snapshot in use must be stored again with a mark, so that the node knows it after a restart. */
     private boolean needsMark() {
-        return difference.isPresent() && !isMarked && last.isAbove(Slot.ZERO) && isPersistent();
+        boolean isFollowed = last.isAbove(Slot.ZERO) && last.equals(last()); // by the ledger, without skipped slots
+        return difference.isPresent() && !isMarked && isFollowed && isPersistent();
     }
 
     /** Sends the right state to a node whose state is wrong, from time to time until it has one. */
@@ -361,7 +363,8 @@ final class SnapshotService {
 
     /** Sends the first part of a snapshot to a peer that asked for truncated decrees. */
     void outOfReach(NodeId peer, long now) {
-        if (difference.isPresent() || !consensus.configuration().hasDisks()) {
+        // Until a presidency has opened, the founding that this node knows may be one that no majority adopts.
+        if (difference.isPresent() || consensus.delivery().opened().equals(Ballot.ZERO)) {
             return; // this node waits for another state or for the founding, and the peer asks again
         }
         // While it is busy, two snapshots in memory would be too many; the peer asks again.

@@ -37,6 +37,7 @@ final class VotingRight {
 
     private final NodeId self;
     private final Journal journal;
+    private final NodeClock clock;
     private final DiskId disk;
     private final int level;
     private final PaxosNode paxos;
@@ -49,10 +50,11 @@ final class VotingRight {
     private boolean hasRoom = true;
 
     /** @param level the highest feature level that this node supports */
-    VotingRight(NodeId self, Journal journal, PaxosNode paxos, int level) {
+    VotingRight(NodeId self, NodePorts ports, PaxosNode paxos, int level) {
         this.self = self;
         this.level = level;
-        this.journal = journal;
+        journal = ports.journal();
+        clock = ports.clock();
         this.paxos = paxos;
         disk = journal.disk();
         founding = new Founding(self, disk, level);
@@ -77,9 +79,15 @@ final class VotingRight {
         }
         paxos.assumeContacts(members);
         return members.isVoter(self) && journal.isPersistent()
-                ? check(founding.begin(
+                ? check(foundingNow().begin(
                         members.raisedTo(paxos.configuration().level()), paxos.chosenThrough(), fingerprint()))
                 : check(List.of());
+    }
+
+    /** The founding, ready for an input that may make this node found the cluster. */
+    private Founding foundingNow() {
+        founding.setTime(clock.wallMicros());
+        return founding;
     }
 
     /** Identifies the state that was restored on this disk; 0 if none was. */
@@ -89,7 +97,7 @@ final class VotingRight {
 
     List<Effect> received(NodeId from, OfDisks message) {
         return check(switch (message) {
-            case OfFounding ofFounding -> founding.received(from, ofFounding);
+            case OfFounding ofFounding -> foundingNow().received(from, ofFounding);
             case Remembered remembered -> history.received(from, remembered);
         });
     }
@@ -99,7 +107,7 @@ final class VotingRight {
             told = 0;
             check();
         }
-        var effects = new ArrayList<>(founding.onHeartbeatDue());
+        var effects = new ArrayList<>(foundingNow().onHeartbeatDue());
         effects.addAll(history.onHeartbeatDue());
         return check(effects);
     }
@@ -141,7 +149,7 @@ final class VotingRight {
             return new AdminDecision.Declined(
                     "nodes " + founding.answers() + " have started, so they cannot be left out");
         }
-        perform.accept(check(founding.excuse(without)));
+        perform.accept(check(foundingNow().excuse(without)));
         return new AdminDecision.Accepted();
     }
 
@@ -305,7 +313,7 @@ final class VotingRight {
         }
         if (!founding.restoredOtherwise().isEmpty()) {
             return Optional.of("nodes " + founding.restoredOtherwise() + " hold another restored state than node "
-                    + self + ". Restore the same snapshot on all of them");
+                    + self + ". Restore the same snapshot on all of them, with the same --above");
         }
         return Optional.of("it founds the cluster when nodes " + founding.missing() + " have started too. "
                 + withoutAdvice(founding.missing().iterator().next()));

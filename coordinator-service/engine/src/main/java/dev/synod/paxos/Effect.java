@@ -19,7 +19,7 @@ public sealed interface Effect {
     /**
      * The founding record of the cluster. Spec: {@code Founding.tla}.
      *
-     * @param first the first slot that {@code initial} governs. It is above 1 if a state was restored
+     * @param first the first slot that {@code initial} governs. The ledger skips the slots before it
      * @param initial the first members, with their disks
      * @param attempt the attempt in which this disk adopted the record. Other disks may have adopted it in another
      */

@@ -23,10 +23,19 @@ import java.util.TreeSet;
  * second founding: somebody remembers the first, and the founder then tells that record again. Spec: {@code
  * Founding.tla}; each action there names the method that does it here.
  *
+ * <p>The ledger begins at the founder's microseconds since 1970. No cluster chooses a decree in each microsecond, so
+ * its fencing tokens are larger than those of all earlier clusters.
+ *
  * <p>Source: this is Paxos for one decree whose first phase needs all members instead of a majority. Howard et al.,
  * Flexible Paxos (2016).
  */
 public final class Founding {
+
+    /** How far a ledger begins above its backup if no clock helps. The old cluster has not chosen so many since. */
+    public static final long LEAP = 1_000_000_000_000L;
+
+    /** The latest first slot that a clock gives, in the year 2255. JSON parsers read numbers below 2^53 exactly. */
+    public static final long LATEST = 9_000 * LEAP;
 
     private final NodeId self;
     private final DiskId disk;
@@ -43,8 +52,9 @@ public final class Founding {
     private final Set<NodeId> excused = new TreeSet<>();
     private List<NodeId> replacements = List.of();
     private FoundingAttempt answered = FoundingAttempt.NONE;
-    private Slot first = Slot.ZERO.next();
+    private Slot backup = Slot.ZERO;
     private long restored;
+    private long now;
 
     /** @param level the highest feature level that this node supports */
     public Founding(NodeId self, DiskId disk, int level) {
@@ -71,7 +81,7 @@ public final class Founding {
      */
     public List<Effect> begin(Configuration members, Slot through, long state) {
         named = Optional.of(members);
-        first = through.next();
+        backup = through;
         restored = state;
         ask();
         return effects.taken();
@@ -157,6 +167,11 @@ public final class Founding {
      */
     public void setReplacements(Collection<NodeId> nodes) {
         replacements = List.copyOf(nodes);
+    }
+
+    /** Sets the time, in microseconds since 1970. Call this before each input. */
+    public void setTime(long micros) {
+        now = Math.min(micros, LATEST);
     }
 
     /** Call this once per heartbeat interval. Repeats unanswered questions. */
@@ -267,16 +282,27 @@ public final class Founding {
     }
 
     private Founded found() {
-        // The cluster begins at the highest level that all of them support. But a restored state keeps its level: a
-        // node that has this state and not the record would apply later decrees by other rules.
         int common = empty.values().stream().mapToInt(EmptyDisk::level).min().orElse(level);
-        var initial = first.isAbove(Slot.ZERO.next()) ? named.orElseThrow() : named.orElseThrow().raisedTo(common);
+        // A node of an earlier level cannot skip slots.
+        var first = common < FeatureLevel.LEVEL_12 ? backup.next() : beginning();
+        var initial = named.orElseThrow().raisedTo(common);
         for (var answer : empty.entrySet()) {
             if (!excused.contains(answer.getKey())) {
                 initial = initial.withDisk(answer.getKey(), answer.getValue().disk());
             }
         }
         return new Founded(first, initial, answered);
+    }
+
+    /**
+     * Leaves out at least one slot after a backup. A node that has the backup and not the record then needs a snapshot.
+     * Otherwise it would learn decrees, and apply them by the backup's feature level.
+     */
+    private Slot beginning() {
+        if (now > backup.next().number()) {
+            return new Slot(now);
+        }
+        return restored == 0 ? backup.next() : backup.plus(LEAP);
     }
 
     private void onTold(NodeId from, TellFounded told) {

@@ -193,6 +193,15 @@ final class Learner {
         acceptor.forgetThrough(truncated());
     }
 
+    /** Lets the ledger go on after {@code through}, unless it is that long. The skipped slots count as truncated. */
+    void skipTo(Slot through) {
+        if (through.isAbove(chosenThrough())) {
+            ledger.reset(through);
+            configurations.forgetThrough(through);
+            written = through;
+        }
+    }
+
     /** Returns the chosen decrees above {@code through} as journal records. */
     List<Persist> recordsAbove(Slot through) {
         if (!through.isBelow(chosenThrough())) {

@@ -92,10 +92,7 @@ public final class PaxosNode {
     /** Restores one record of the journal. Call this for all records, in the order in which they were written. */
     public void restore(Persist written) {
         switch (written) {
-            case Founded record -> {
-                founded = Optional.of(record);
-                configurations.found(record);
-            }
+            case Founded record -> beginLedger(record);
             case AnsweredFounding answered -> {} // Founding restores it
             case Promised promised -> acceptor.restore(promised);
             case Voted voted -> {
@@ -110,10 +107,15 @@ public final class PaxosNode {
 
     /** Begins the ledger with the founding record, and stores it. */
     public List<Effect> found(Founded record) {
-        founded = Optional.of(record);
-        configurations.found(record);
+        beginLedger(record);
         effects.persist(record);
         return effects.taken();
+    }
+
+    private void beginLedger(Founded record) {
+        founded = Optional.of(record);
+        configurations.found(record);
+        learner.skipTo(record.first().before());
     }
 
     /**

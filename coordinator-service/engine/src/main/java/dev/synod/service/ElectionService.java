@@ -166,6 +166,11 @@ public final class ElectionService {
         return election(election, Optional.empty(), Optional.empty(), request);
     }
 
+    /** The first position of the cluster. */
+    public long firstPosition() {
+        return node.firstPositions().first();
+    }
+
     /** The result if too many streams are open. */
     public Result<Election> overloaded() {
         return node.overloaded();

@@ -227,13 +227,18 @@ public final class LockService {
      * @param ended where the hold's own session ended, while that is stored
      */
     private record Renewable<T>(
-            Optional<Found<T>> hold, boolean ownsSession, Optional<String> caller, Optional<Position> ended) {
+            Optional<Found<T>> hold,
+            boolean ownsSession,
+            boolean isOfBackup,
+            Optional<String> caller,
+            Optional<Position> ended) {
 
         static <T> Renewable<T> look(CoordinationState state, HoldTarget<T> target) {
             var hold = target.in(state);
             return new Renewable<>(
                     hold,
                     target.ownsSession(state),
+                    hold.map(Found::session).filter(state::isOfBackup).isPresent(),
                     hold.flatMap(found -> state.caller(found.session())),
                     target.ended(state));
         }
@@ -293,6 +298,9 @@ public final class LockService {
                 return new Result.Failed<>(Problems.notOwner(others.get(), seen.caller()), position);
             }
             var hold = seen.hold().get();
+            if (seen.isOfBackup()) {
+                return new Result.Failed<>(Problems.sessionOfBackup(hold.session()), position);
+            }
             return seen.ownsSession()
                     ? new Result.Ok<>(hold.body(), position)
                     : new Result.Failed<>(

@@ -1,6 +1,7 @@
 package dev.synod.service;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -275,6 +276,11 @@ public final class NodeClient {
                     "This instance did not reach the position in Synod-After in time. Try again, or another one.");
         };
         return result.knowing(request.known());
+    }
+
+    /** Where the cluster began, as far as this node knows. */
+    public FirstPositions firstPositions() {
+        return coordinator.firstPositions();
     }
 
     public <T> Result<T> overloaded() {

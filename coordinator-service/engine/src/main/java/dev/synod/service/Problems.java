@@ -39,6 +39,7 @@ public final class Problems {
             case Outcome.HoldReleased released -> holdReleased();
             case Outcome.NoSuchSession(var session) -> noSuchSession(session.toString());
             case Outcome.SessionEnded(var session, var ended) -> sessionEnded(session, Optional.of(ended));
+            case Outcome.SessionOfBackup(var session) -> sessionOfBackup(session);
             case Outcome.SessionForgotten(var session) -> sessionEnded(session, Optional.empty());
             case Outcome.NotOwner(var session, var owner) -> notOwner(session, owner);
             case Outcome.StaleToken(var current) -> staleToken(current);
@@ -146,6 +147,14 @@ public final class Problems {
     /** @param ended the position at which it ended; empty if that is no longer stored */
     static Problem sessionEnded(SessionId session, Optional<Position> ended) {
         return sessionEnded("Session " + session, ended);
+    }
+
+    static Problem sessionOfBackup(SessionId session) {
+        return Problem.of(
+                ProblemType.SESSION_EXPIRED,
+                "Session " + session + " is from the backup that this cluster was restored from. Its holds are void,"
+                        + " but stay taken for one time to live. Open a new session, and use new names for holds.",
+                Map.of("endedPosition", Optional.empty()));
     }
 
     /** The problem if the session that belonged to one hold only has ended. */

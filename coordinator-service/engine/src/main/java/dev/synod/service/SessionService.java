@@ -193,13 +193,15 @@ public final class SessionService {
      * @param caller the caller that opened the session
      * @param ended where the session ended, if that is stored
      * @param hasEnded whether it has ended, or may have ended so long ago that it is no longer stored
+     * @param isOfBackup whether it is open only because the cluster was restored with it
      */
     private record Lookup(
             Optional<SessionId> id,
             Optional<SessionView> session,
             Optional<String> caller,
             Optional<Position> ended,
-            boolean hasEnded) {
+            boolean hasEnded,
+            boolean isOfBackup) {
 
         static Lookup of(CoordinationState state, Optional<SessionId> id) {
             var ended = id.flatMap(state::ended);
@@ -208,7 +210,8 @@ public final class SessionService {
                     id.flatMap(state::session),
                     id.flatMap(state::caller),
                     ended,
-                    ended.isPresent() || id.filter(state::isForgotten).isPresent());
+                    ended.isPresent() || id.filter(state::isForgotten).isPresent(),
+                    id.filter(state::isOfBackup).isPresent());
         }
 
         boolean isShort() {
@@ -224,6 +227,9 @@ public final class SessionService {
     }
 
     private static Result<Session> result(Lookup found, String named, Position position) {
+        if (found.isOfBackup()) {
+            return new Result.Failed<>(Problems.sessionOfBackup(found.id().orElseThrow()), position);
+        }
         if (found.session().isPresent()) {
             return new Result.Ok<>(ApiMapper.session(found.session().get()), position);
         }

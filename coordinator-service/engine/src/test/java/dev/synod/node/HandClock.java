@@ -3,7 +3,7 @@ package dev.synod.node;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
-/** A clock that shows what a test has set. Its wall-clock time begins at the epoch. */
+/** A clock that shows what a test has set. Its wall-clock time begins at the epoch, and its clusters at slot 1. */
 record HandClock(LongSupplier monotonic, LongSupplier sinceEpoch) implements NodeClock {
 
     HandClock(LongSupplier nanos) {
@@ -18,5 +18,10 @@ record HandClock(LongSupplier monotonic, LongSupplier sinceEpoch) implements Nod
     @Override
     public Instant wall() {
         return Instant.EPOCH.plusNanos(sinceEpoch.getAsLong());
+    }
+
+    @Override
+    public long wallMicros() {
+        return 0;
     }
 }

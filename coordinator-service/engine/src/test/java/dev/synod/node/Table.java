@@ -51,6 +51,7 @@ final class Table {
     private final TreeMap<NodeId, ReplayableJournal> journals = new TreeMap<>();
     private final TreeSet<NodeId> voters = new TreeSet<>();
     private final Map<NodeId, Integer> levels = new HashMap<>();
+    private final Map<NodeId, Long> dates = new HashMap<>();
     private final Map<NodeId, Long> capacities = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> connections = new HashMap<>();
     private final Set<NodeId> silenced = new HashSet<>();
@@ -103,6 +104,11 @@ final class Table {
     /** From its next start on, the node runs a release that supports this feature level. */
     void install(NodeId node, int level) {
         levels.put(node, level);
+    }
+
+    /** If the node founds the cluster, its clock shows so many microseconds since 1970. Otherwise it shows 0. */
+    void setDate(NodeId node, long micros) {
+        dates.put(node, micros);
     }
 
     /** From its next start on, the node can hold a state of so many bytes. */
@@ -470,6 +476,11 @@ final class Table {
         @Override
         public Instant wall() {
             return Instant.EPOCH.plusNanos(nanos());
+        }
+
+        @Override
+        public long wallMicros() {
+            return dates.getOrDefault(node, 0L);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.synod.spec.trace;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -10,11 +11,20 @@ record Line(String text, JsonNode fields) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    private static final Pattern SLOT = Pattern.compile("(\"(?:slot|through|chosenThrough|snapshot)\":)(\\d+)");
+
     /** A vote that a line tells of. */
     record Vote(long slot, String ballot, String decree) {}
 
     static Line of(String text) {
         return new Line(text, JSON.readTree(text));
+    }
+
+    /** The same line in a ledger without its first so many slots. */
+    Line skipping(long slots) {
+        var lowered = SLOT.matcher(text)
+                .replaceAll(found -> found.group(1) + Math.max(0, Long.parseLong(found.group(2)) - slots));
+        return new Line(text, JSON.readTree(lowered));
     }
 
     String action() {

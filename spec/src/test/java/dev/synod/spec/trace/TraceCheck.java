@@ -61,7 +61,7 @@ public final class TraceCheck {
             throws IOException, InterruptedException {
         var undone = new ArrayList<List<Line>>();
         for (var traces : clusters) {
-            undone.add(Crashes.undone(lines(traces)));
+            undone.add(Crashes.undone(fromSlotOne(lines(traces))));
         }
         var log = new LogModule(undone, STEPS);
         Files.createDirectories(folder);
@@ -94,6 +94,12 @@ public final class TraceCheck {
             }
         }
         return lines;
+    }
+
+    /** A cluster that was founded by the clock has slots that are too large for TLC. */
+    private static List<Line> fromSlotOne(List<Line> lines) {
+        long first = lines.stream().filter(line -> line.is("Propose")).mapToLong(Line::slot).min().orElse(1);
+        return first <= Integer.MAX_VALUE ? lines : lines.stream().map(line -> line.skipping(first - 1)).toList();
     }
 
     /** The last step that TLC came to in each trace. */

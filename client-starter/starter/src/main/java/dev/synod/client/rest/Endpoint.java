@@ -205,6 +205,7 @@ final class Endpoint {
                     answer.status(),
                     answer.text(),
                     HttpAnswer.parsePosition(answer.header("synod-position")),
+                    answer.header("synod-first-position"),
                     answer.header("synod-context"),
                     answer.header("retry-after"));
         } finally {

@@ -2,6 +2,7 @@ package dev.synod.client.rest;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodException;
 import io.github.resilience4j.retry.Retry;
@@ -13,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +50,8 @@ final class Endpoints {
     private final Map<Kind, RequestWindow> windows = new ConcurrentHashMap<>();
 
     private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
-    private volatile LongConsumer positions = position -> {};
+    private volatile Consumer<FirstPositions> positions = firsts -> {};
+    private volatile FirstPositions lastHeard = FirstPositions.ONE;
     private volatile int preferred;
 
     private record Kind(String path, boolean mayWait) {}
@@ -68,8 +70,17 @@ final class Endpoints {
         connections.close();
     }
 
-    synchronized void onPosition(LongConsumer listener) {
+    synchronized void onFirstPositions(Consumer<FirstPositions> listener) {
         positions = positions.andThen(listener);
+    }
+
+    private FirstPositions parsed(String header) {
+        var firsts = lastHeard;
+        if (!firsts.toString().equals(header)) {
+            firsts = FirstPositions.parse(header);
+            lastHeard = firsts;
+        }
+        return firsts;
     }
 
     /** Sends a request and returns the successful answer. */
@@ -88,7 +99,7 @@ final class Endpoints {
     private HttpAnswer settled(Rounds round) {
         try {
             var answer = Retry.decorateSupplier(RETRY, round::inTurn).get();
-            answer.position().ifPresent(positions);
+            answer.firstPositions().map(this::parsed).ifPresent(positions);
             answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
             return answer;
         } catch (NotSettledException interrupted) {

@@ -8,11 +8,17 @@ import java.util.OptionalLong;
  * An HTTP answer.
  *
  * @param position the header {@code Synod-Position}, which each success of Synod has
+ * @param firstPositions the header {@code Synod-First-Position}
  * @param context the causal context in its header
  * @param retryAfter in seconds
  */
 record HttpAnswer(
-        int status, String body, OptionalLong position, Optional<String> context, Optional<String> retryAfter) {
+        int status,
+        String body,
+        OptionalLong position,
+        Optional<String> firstPositions,
+        Optional<String> context,
+        Optional<String> retryAfter) {
 
     /** Whether Synod itself says that the request succeeded. A proxy may answer 200 too, without asking Synod. */
     boolean isSuccess() {

@@ -15,6 +15,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
@@ -30,8 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.springframework.http.HttpMethod;
 
@@ -69,8 +70,8 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
-    public void onPosition(LongConsumer listener) {
-        endpoints.onPosition(listener);
+    public void onFirstPositions(Consumer<FirstPositions> listener) {
+        endpoints.onFirstPositions(listener);
     }
 
     /** Retries for a short time only, so that the application soon knows why it has no session. It then asks again. */

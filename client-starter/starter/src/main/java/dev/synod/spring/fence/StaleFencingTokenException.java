@@ -32,8 +32,9 @@ public final class StaleFencingTokenException extends NonTransientDataAccessExce
                 fencingToken,
                 currentFencingToken(),
                 ". As far as this process knows, it still has its lock, lead or run. If several locks, elections or"
-                        + " jobs use this guard row, give each its own name with @Fenced(\"...\"). If the cluster was"
-                        + " set up again from scratch, delete the row from synod_fence");
+                        + " jobs use this guard row, give each its own name with @Fenced(\"...\"). If the cluster is"
+                        + " new, its clock was behind that of the one before: take a snapshot, and restore it with"
+                        + " --above and the row's token");
         explained.initCause(getCause());
         return explained;
     }

@@ -64,8 +64,9 @@ final class DeliveryRetries {
         } else if (failed instanceof StaleReaderException) {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
-                            + " cluster was set up again from scratch, set token and passed of its row in synod_cursor"
-                            + " to 0 now. Once the cluster's tokens are larger, a reader would skip events",
+                            + " cluster is new, its clock was behind that of the one before: set token and passed of"
+                            + " its row in synod_cursor to 0 now. Once the cluster's tokens are larger, a reader would"
+                            + " skip events",
                     listener.name(), delay, failed);
         } else if (failed instanceof CursorChangedException) {
             LOG.warn(
@@ -74,9 +75,9 @@ final class DeliveryRetries {
                     listener.name(), delay, failed.getMessage());
         } else if (failed instanceof CursorBeyondTopicException) {
             LOG.error(
-                    "listener {} has stopped: {}. It goes on once you correct passed of its row in synod_cursor, for"
-                            + " example to 0 if the cluster is new. Do that now: once the topic is longer, the next"
-                            + " reader goes on there and skips the events before",
+                    "listener {} has stopped: {}. It goes on once you correct passed of its row in synod_cursor. Do"
+                            + " that now: once the topic is longer, the next reader goes on there and skips the"
+                            + " events before",
                     listener.name(), failed.getMessage());
         } else if (failed instanceof SynodException.Refused refused && refused.type() == ProblemType.TRIMMED) {
             LOG.error(

@@ -1,6 +1,6 @@
 package dev.synod.spring.listener;
 
-import dev.synod.api.Generations;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.fence.RowWaitWarning;
@@ -57,13 +57,9 @@ final class JdbcCursor implements CausalCursor {
     private final TransactionAttributeSource annotations = new AnnotationTransactionAttributeSource(false);
     private final TransactionTemplate alone;
     private final Events events;
+    private volatile @Nullable FirstPositions cluster;
 
-    private record Row(long token, long passed) {
-
-        boolean isOfGenerationBefore(long newToken) {
-            return token > 0 && Generations.isLater(newToken, token);
-        }
-    }
+    private record Row(long token, long passed) {}
 
     JdbcCursor(DataSource dataSource, TableSchema schema, PlatformTransactionManager transactions, Events events) {
         this.events = events;
@@ -76,6 +72,11 @@ final class JdbcCursor implements CausalCursor {
         this.transactions = transactions;
         alone = new TransactionTemplate(transactions);
         alone.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    }
+
+    /** Notes where the cluster began that has answered last. */
+    void setCluster(FirstPositions firsts) {
+        cluster = firsts;
     }
 
     /** Ignores a database that does not answer: the reader tries again. */
@@ -95,19 +96,32 @@ final class JdbcCursor implements CausalCursor {
     @Override
     public OptionalLong take(Reader reader) {
         long token = reader.fencingToken();
+        var firsts = cluster;
+        if (firsts == null) {
+            throw new IllegalStateException("no answer has had the header " + FirstPositions.HEADER + ", which a cursor"
+                    + " in the database needs. Upgrade the servers before the applications, and let proxies pass it");
+        }
+        if (token < firsts.first()) {
+            throw new StaleReaderException(reader); // the cluster was replaced since this reader got its lead
+        }
         var warning = RowWaitWarning.schedule(table, reader.name());
         try {
-            return Objects.requireNonNull(alone.execute(status -> raise(reader))).stream()
-                    .mapToLong(row -> row.token() == token ? row.passed() : followRestore(reader, row))
+            return Objects.requireNonNull(alone.execute(status -> raise(reader, firsts.first()))).stream()
+                    .mapToLong(row -> row.token() == token ? row.passed() : goBack(reader, row, firsts))
                     .findFirst();
         } finally {
             warning.cancel();
         }
     }
 
-    /** The last reader may have passed events that the backup lacks. Their sequences now belong to other events. */
-    private long followRestore(Reader reader, Row row) {
-        long passed = new TopicBounds(events, reader.topic()).lastBeforeRestore(row.token(), row.passed());
+    /**
+     * Takes over a row of an earlier cluster. Its reader may have passed events that this cluster lacks: all, or those
+     * after a backup. Their sequences belong to other events here.
+     */
+    private long goBack(Reader reader, Row row, FirstPositions firsts) {
+        long passed = row.token() < firsts.oldest()
+                ? 0
+                : new TopicBounds(events, reader.topic()).lastBeforeRestore(firsts.after(row.token()), row.passed());
         alone.executeWithoutResult(status -> {
             int moved = jdbc.update(
                     "update " + table + " set token = ?, passed = ?"
@@ -119,25 +133,25 @@ final class JdbcCursor implements CausalCursor {
         });
         if (passed < row.passed()) {
             LOG.warn(
-                    "listener {} goes back from event {} to {} of {}: the cluster was restored from an earlier backup",
+                    "listener {} goes back from event {} to {} of {}: the cluster is new, or was restored",
                     reader.name(), row.passed(), passed, reader.topic());
         }
         return passed;
     }
 
     /**
-     * Stores the reader's token, and then reads the row. Leaves a token from before a restore to
-     * {@link #followRestore}. A token below 1 was set by hand, and says nothing about the cluster.
+     * Stores the reader's token, and then reads the row. Leaves a token below the cluster's first position to
+     * {@link #goBack}. A token below 1 was set by hand, and says nothing about the cluster.
      */
-    private Optional<Row> raise(Reader reader) {
+    private Optional<Row> raise(Reader reader, long first) {
         long token = reader.fencingToken();
         try {
             jdbc.update(
                     "update " + table + " set token = ?"
                             + " where topic = ? and name = ? and (token < 1 or token between ? and ?)",
-                    token, reader.topic(), reader.name(), Generations.of(token) * Generations.LENGTH, token);
+                    token, reader.topic(), reader.name(), first, token);
             var row = row(reader);
-            if (row.isPresent() && row.get().token() != token && !row.get().isOfGenerationBefore(token)) {
+            if (row.isPresent() && row.get().token() > token) {
                 throw new StaleReaderException(reader);
             }
             return row;

@@ -217,7 +217,7 @@ final class ListenerLoop {
         return first;
     }
 
-    /** A cursor in a database outlives the topic if the cluster is installed again. */
+    /** A row that was written by hand, or in another cluster with the same positions, may be beyond the topic. */
     private void requireInTopic(long passed) {
         if (beyondTopic == null || beyondTopic.passed() != passed) {
             beyondTopic = bounds.hasReached(passed)

@@ -95,9 +95,15 @@ public final class SynodListenerAutoConfiguration {
         @ConditionalOnMissingBean(CausalCursor.class)
         @DependsOnDatabaseInitialization
         JdbcCursor synodJdbcCursor(
-                DataSource dataSource, PlatformTransactionManager transactions, Events events, Environment settings) {
+                DataSource dataSource,
+                PlatformTransactionManager transactions,
+                Events events,
+                SynodClient client,
+                Environment settings) {
             var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
-            return new JdbcCursor(dataSource, schema, transactions, events);
+            var cursor = new JdbcCursor(dataSource, schema, transactions, events);
+            client.onFirstPositions(cursor::setCluster);
+            return cursor;
         }
 
         @Bean

@@ -25,7 +25,7 @@ class HoldJsonTest {
     private final Json json = new Json();
 
     private static HttpAnswer answer(String body) {
-        return new HttpAnswer(200, body, OptionalLong.of(1), Optional.empty(), Optional.empty());
+        return new HttpAnswer(200, body, OptionalLong.of(1), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static String held(String at) {

@@ -3,7 +3,7 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.synod.api.Generations;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.spring.fence.TableInitializer;
@@ -44,8 +44,10 @@ class BlockedSuccessorTest {
 
             var raised = CompletableFuture.runAsync(() -> guard.raise("blocked", 9), THREADS);
             var taken = CompletableFuture.supplyAsync(() -> cursor.take(new Reader("orders", "blocked", 9)), THREADS);
-            var afterRestore = new Reader("orders", "restored", Generations.LENGTH + 9);
-            var followed = CompletableFuture.supplyAsync(() -> cursor.take(afterRestore), THREADS);
+            var afterRestore = new Reader("orders", "restored", 509);
+            var restored = JdbcCursorContract.cursor(database, database);
+            restored.setCluster(FirstPositions.ONE.restoredAt(500));
+            var followed = CompletableFuture.supplyAsync(() -> restored.take(afterRestore), THREADS);
 
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(log.getAll())
                     .containsOnlyOnce("the row of blocked in synod_fence")

@@ -3,7 +3,7 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.api.Generations;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.spring.fence.TableInitializer;
@@ -42,8 +42,10 @@ abstract class JdbcCursorContract {
     }
 
     static JdbcCursor cursor(DataSource database, DataSource ofTransactions) {
-        return new JdbcCursor(
+        var cursor = new JdbcCursor(
                 database, TableSchema.DEFAULT, new JdbcTransactionManager(ofTransactions), new EmptyTopics());
+        cursor.setCluster(FirstPositions.ONE);
+        return cursor;
     }
 
     private static final class EmptyTopics implements Events {
@@ -226,18 +228,36 @@ abstract class JdbcCursorContract {
 
     @Test
     void theFirstReaderAfterARestoreGoesBackToTheEndOfTheBackup() {
-        var first = reader(Generations.LENGTH + 9);
+        var first = reader(509);
         cursor.begin(reader(7), 5);
+        cursor.setCluster(FirstPositions.ONE.restoredAt(500));
 
         assertThat(cursor.take(first)).hasValue(0);
         cursor.move(first, 1, () -> work(1));
-        assertThat(cursor.take(reader(Generations.LENGTH + 20))).hasValue(1);
+        assertThat(cursor.take(reader(520))).hasValue(1);
     }
 
     @Test
     void aRowThatWasWrittenByHandStaysInARestoredCluster() {
         cursor.begin(reader(0), 5);
+        cursor.setCluster(FirstPositions.ONE.restoredAt(500));
 
-        assertThat(cursor.take(reader(Generations.LENGTH + 9))).hasValue(5);
+        assertThat(cursor.take(reader(509))).hasValue(5);
+    }
+
+    @Test
+    void aReaderOfTheClusterBeforeDoesNotTakeTheRow() {
+        cursor.begin(reader(7), 5);
+        cursor.setCluster(FirstPositions.ONE.restoredAt(500));
+
+        assertThatThrownBy(() -> cursor.take(reader(9))).isInstanceOf(StaleReaderException.class);
+    }
+
+    @Test
+    void aServerThatNamesNoFirstPositionIsRefusedWithTheRemedy() {
+        var uninformed =
+                new JdbcCursor(database, TableSchema.DEFAULT, new JdbcTransactionManager(database), new EmptyTopics());
+
+        assertThatThrownBy(() -> uninformed.take(reader(7))).hasMessageContaining("Upgrade the servers");
     }
 }

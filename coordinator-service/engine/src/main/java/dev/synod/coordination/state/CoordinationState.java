@@ -1,6 +1,7 @@
 package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.ElectionView;
@@ -46,8 +47,8 @@ import java.util.function.Supplier;
 /**
  * The replicated state. It applies commands in the order of their slots, with the same outcomes on every node.
  *
- * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpened}, {@link #membersChanged} and {@link
- * #raisePosition} change it, and only one thread uses it. Queries return immutable values.
+ * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpened}, {@link #membersChanged}, {@link
+ * #raisePosition} and {@link #beginCluster} change it, and only one thread uses it. Queries return immutable values.
  */
 public final class CoordinationState {
 
@@ -90,7 +91,7 @@ public final class CoordinationState {
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
         names = new NameTable(sessions);
-        sections = List.of(names);
+        sections = List.of(names, sessions.beginning());
         codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
     }
 
@@ -161,6 +162,10 @@ public final class CoordinationState {
     }
 
     private Supplier<Outcome> decide(Command command, Transition transition) {
+        Optional<Outcome> ofBackup = named.ofBackup(command, transition);
+        if (ofBackup.isPresent()) {
+            return ofBackup::get;
+        }
         return switch (command) {
             case Command.OpenSession open -> sessions.open(open, transition, views);
             case Command.CloseSession(SessionId session) -> end(session, EndReason.CLOSED, transition);
@@ -254,6 +259,11 @@ public final class CoordinationState {
         return sessions.find(id).map(views::session);
     }
 
+    /** Returns whether a session is open only because the cluster was restored with it. It can only expire. */
+    public boolean isOfBackup(SessionId id) {
+        return sessions.isOfBackup(id) && sessions.find(id).isPresent();
+    }
+
     /** Returns how many holds, candidacies and runs end with a session; 0 if it is not open. */
     public int ownedBy(SessionId id) {
         return sessions.find(id).map(it -> it.holds().size() + it.candidacies().size() + runs.claims(id)).orElse(0);
@@ -278,8 +288,12 @@ public final class CoordinationState {
         return locks.findOrNew(name).seen();
     }
 
+    /** Returns the valid tokens of a lock: not those of the backup's sessions. */
     public List<FencingToken> tokensOfHolders(LockName name) {
-        return locks.findOrNew(name).holders().stream().map(holder -> holder.state().token()).toList();
+        return locks.findOrNew(name).holders().stream()
+                .filter(holder -> !sessions.isOfBackup(holder.entry().session().id()))
+                .map(holder -> holder.state().token())
+                .toList();
     }
 
     /** Returns whether holds wait for the lock, and the lock has no hold of this name. */
@@ -425,6 +439,8 @@ public final class CoordinationState {
         var audit = new StateChecker(sessions, locks, elections, publishing);
         audit.check();
         audit.checkPast(applied);
+        StateInvariant.TOKEN_GROWS.check(
+                sessions.beginning().isReachedAt(applied), () -> "a cluster that begins after " + applied);
         runs.check(applied);
         names.check();
         new MemoryChecker(sessions, locks, elections, runs, publishing, sections).check();
@@ -461,6 +477,21 @@ public final class CoordinationState {
             throw new IllegalArgumentException("a state at " + applied + " cannot be raised to " + position);
         }
         applied = position;
+    }
+
+    /**
+     * Begins a cluster with this state, whose first decree will have this position. All sessions that are open now are
+     * those of a backup.
+     */
+    public void beginCluster(Position first) {
+        sessions.beginning().begin(first, applied);
+        sessions.indexKeys();
+        raisePosition(new Position(first.number() - 1));
+    }
+
+    /** Returns where the cluster began. */
+    public FirstPositions firstPositions() {
+        return sessions.beginning().firstPositions(applied);
     }
 
     /**
@@ -504,6 +535,7 @@ public final class CoordinationState {
         state.applied = applied;
         state.wall = state.codec.read(in, version);
         in.end();
+        state.sessions.indexKeys();
         try {
             state.check();
         } catch (InvariantViolation contradiction) {

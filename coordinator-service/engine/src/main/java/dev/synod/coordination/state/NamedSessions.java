@@ -103,6 +103,27 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         };
     }
 
+    /**
+     * Returns the outcome of a command in a session of the backup, which changes nothing; empty for any other command.
+     * The old cluster may have given that session's locks to others, who still count on their time to live. So only
+     * its expiry or an operator frees them.
+     */
+    Optional<Outcome> ofBackup(Command command, Transition transition) {
+        if (!sessions.hasAnyOfBackup() || command instanceof Command.ByCaller || transition.isForced()) {
+            return Optional.empty();
+        }
+        return by(command).map(SessionEntry::id).filter(sessions::isOfBackup).map(session -> {
+            if (command instanceof Command.FinishRun) {
+                return new Outcome.StaleToken(Optional.empty());
+            }
+            boolean ends = command instanceof Command.CloseSession
+                    || command instanceof Command.Release
+                    || command instanceof Command.ReleaseMany
+                    || command instanceof Command.Withdraw;
+            return ends ? new Outcome.Done() : new Outcome.SessionOfBackup(session);
+        });
+    }
+
     /** Returns why a caller may not send a command; empty if it may. */
     Optional<Outcome> refusal(Command.ByCaller asked) {
         Optional<SessionEntry> others = ofAnother(asked);

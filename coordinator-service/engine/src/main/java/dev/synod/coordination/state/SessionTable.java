@@ -37,6 +37,7 @@ final class SessionTable {
     private final EndedSessions ended;
     private final ProcessTable processes;
     private final StateMeter meter;
+    private final ClusterBeginning beginning = new ClusterBeginning();
 
     SessionTable(Quotas quotas, ProcessTable processes) {
         this.quotas = quotas;
@@ -63,10 +64,24 @@ final class SessionTable {
         }
     }
 
-    private static Optional<OpeningKey> key(SessionEntry session) {
-        return session.purpose() instanceof SessionPurpose.OfClient(Optional<String> key)
+    /** A session of the backup has no key, so that a repeated request opens a new one. */
+    private Optional<OpeningKey> key(SessionEntry session) {
+        return session.purpose() instanceof SessionPurpose.OfClient(Optional<String> key) && !isOfBackup(session.id())
                 ? key.map(text -> new OpeningKey(session.id().process(), session.caller(), text))
                 : Optional.empty();
+    }
+
+    ClusterBeginning beginning() {
+        return beginning;
+    }
+
+    /** Returns whether a session was opened before this cluster began. */
+    boolean isOfBackup(SessionId id) {
+        return beginning.isAfter(id);
+    }
+
+    boolean hasAnyOfBackup() {
+        return !open.isEmpty() && isOfBackup(open.firstEntry().getKey());
     }
 
     Supplier<Outcome> open(OpenSession asked, Transition transition, SessionViews views) {
@@ -269,12 +284,17 @@ final class SessionTable {
                 throw Reader.malformed(session + " is not in the order of opening");
             }
             put(session);
-            key(session).ifPresent(key -> {
-                if (byKey.put(key, session) != null) {
-                    throw Reader.malformed(session + " has the key of another");
-                }
-            });
         }
         ended.read(in);
+    }
+
+    /** Finds the sessions' keys. Call this when the {@link #beginning} has been read, or has changed. */
+    void indexKeys() {
+        byKey.clear();
+        open.values().forEach(session -> key(session).ifPresent(key -> {
+            if (byKey.put(key, session) != null) {
+                throw Reader.malformed(session + " has the key of another");
+            }
+        }));
     }
 }

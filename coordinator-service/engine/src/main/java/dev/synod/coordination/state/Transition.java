@@ -112,6 +112,10 @@ final class Transition {
         force = Optional.of(new Force(by, reason));
     }
 
+    boolean isForced() {
+        return force.isPresent();
+    }
+
     /** Adds the caller and the reason to an event, if the change is forced. */
     EventContent forced(EventContent content) {
         return force.<EventContent>map(by -> new EventContent.Forced(by.by(), by.reason(), content)).orElse(content);

@@ -41,7 +41,9 @@ class EveryFieldTest {
                 assertThat(likeness.differences(history.coordination(), copy)).as(history.toString()).isEmpty();
             }
         }
-        for (var rare : List.of(forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs())) {
+        for (var rare : List.of(
+                forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs(), restored(500),
+                restored(900))) {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
@@ -53,6 +55,13 @@ class EveryFieldTest {
         assertThat(likeness.values()).hasSizeGreaterThan(60);
         assertThat(likeness.values().keySet()).containsAll(Likeness.UNORDERED);
         assertThat(likeness.notCompared()).isEqualTo(new TreeSet<>(Likeness.REPRESENTATION));
+    }
+
+    private static CoordinationState restored(long first) {
+        var play = new Play();
+        play.open("p");
+        play.beginCluster(first);
+        return play.coordination;
     }
 
     /** What hardly ever happens by chance: somebody lifts delays, and asks for changes of the cluster. */

@@ -61,6 +61,12 @@ final class Play {
         return applied.outcome();
     }
 
+    /** Goes on in a restored cluster, whose first decree has this position. */
+    void beginCluster(long first) {
+        coordination.beginCluster(new Position(first));
+        slot = first - 1;
+    }
+
     Position position() {
         return new Position(slot);
     }

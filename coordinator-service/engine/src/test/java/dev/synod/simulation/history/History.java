@@ -80,7 +80,7 @@ public final class History {
         private void judge(Position position) {
             Slot prefix = ledger.prefix();
             Law.DURABLE.check(
-                    position.number() <= prefix.number(),
+                    ledger.reaches(new Slot(position.number())),
                     () -> "votes show the ledger chosen through " + prefix + ": " + operation);
             Law.FRESH.check(
                     !mustContain.isAfter(position),

@@ -49,9 +49,7 @@ final class AgreementChecker implements Watch {
     @Override
     public void durable(NodeId node, Persist record) {
         switch (record) {
-            case Effect.Founded founded -> {
-                // Says nothing about any slot's decree.
-            }
+            case Effect.Founded founded -> knows(node, founded.first().before());
             case Effect.AnsweredFounding answered -> {
                 // There is no ledger yet.
             }
@@ -76,12 +74,17 @@ final class AgreementChecker implements Watch {
     @Override
     public void compacted(NodeId node, Slot through, Optional<Snapshot> snapshot, List<Persist> memory) {
         isChosen(node, through, "the slot of a snapshot");
-        snapshot.ifPresent(kept -> {
+        // One before the first decree may be of a founding that no majority has adopted yet.
+        snapshot.filter(kept -> ledger.choice(through).isPresent()).ifPresent(kept -> {
             SnapshotContents contents = SnapshotCodec.decode(kept.bytes());
             isRight(node, contents.foundation());
             // What it holds of the state is compared when the ledger is replayed.
             ledger.hasSnapshot(through, Arrays.hashCode(contents.state().write()));
         });
+        knows(node, through);
+    }
+
+    private void knows(NodeId node, Slot through) {
         known.merge(node, through, (one, other) -> one.isAbove(other) ? one : other);
     }
 
@@ -128,7 +131,7 @@ final class AgreementChecker implements Watch {
 
     private void isChosen(NodeId node, Slot through, Object where) {
         Law.B2.check(
-                !through.isAbove(ledger.prefix()),
+                ledger.reaches(through),
                 () -> "node " + node + " says that all is chosen through " + through + ", votes show "
                         + ledger.prefix() + ": " + where);
     }

@@ -24,8 +24,9 @@ public final class Electorates {
     }
 
     /** These are the first members, with their disks. */
-    void founded(Configuration initial) {
+    void founded(Slot first, Configuration initial) {
         governing.put(Slot.ZERO.next(), initial);
+        governing.put(first, initial);
     }
 
     public int alpha() {

@@ -9,6 +9,7 @@ import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.FoundingAttempt;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
+import dev.synod.paxos.Slot;
 import dev.synod.simulation.world.Watch;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +25,11 @@ import java.util.TreeMap;
 final class FoundingChecker implements Watch {
 
     private final Ledger ledger;
-    private final Map<Configuration, Set<NodeId>> adopted = new HashMap<>();
+    private final Map<Beginning, Set<NodeId>> adopted = new HashMap<>();
     private final Map<NodeId, FoundingAttempt> answered = new HashMap<>();
     private final Map<NodeId, Configuration> known = new TreeMap<>();
+
+    private record Beginning(Slot first, Configuration initial) {}
 
     FoundingChecker(Ledger ledger) {
         this.ledger = ledger;
@@ -44,13 +47,18 @@ final class FoundingChecker implements Watch {
         if (record instanceof AnsweredFounding(FoundingAttempt attempt)) {
             answered.put(node, attempt);
         } else if (record instanceof Founded founded) {
-            adopted.computeIfAbsent(founded.initial(), unknown -> new HashSet<>()).add(node);
-            List<Configuration> established = adopted.entrySet().stream()
-                    .filter(entry -> 2 * entry.getValue().size() > entry.getKey().members().size())
+            ledger.adopted(founded.first());
+            adopted.computeIfAbsent(new Beginning(founded.first(), founded.initial()), unknown -> new HashSet<>())
+                    .add(node);
+            Law.FOUNDED_ONCE.check(
+                    adopted.keySet().stream().map(Beginning::initial).distinct().count() == adopted.size(),
+                    () -> "the same disks begin at different slots: " + adopted);
+            List<Beginning> established = adopted.entrySet().stream()
+                    .filter(entry -> 2 * entry.getValue().size() > entry.getKey().initial().members().size())
                     .map(Map.Entry::getKey)
                     .toList();
             Law.FOUNDED_ONCE.check(established.size() <= 1, () -> "majorities have adopted " + adopted);
-            established.forEach(ledger.electorates()::founded);
+            established.forEach(one -> ledger.founded(one.first(), one.initial()));
         }
     }
 

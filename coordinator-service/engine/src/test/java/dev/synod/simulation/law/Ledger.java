@@ -1,6 +1,7 @@
 package dev.synod.simulation.law;
 
 import dev.synod.paxos.Ballot;
+import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
@@ -29,6 +30,10 @@ public final class Ledger {
     private final List<Entry> entries = new ArrayList<>();
     private final NavigableMap<Slot, Ballot> opened = new TreeMap<>();
     private final Map<Slot, Set<Integer>> snapshots = new HashMap<>();
+    private final Set<Slot> beginnings = new HashSet<>();
+    /** The slot before the first. */
+    private long base;
+
     private long prefix;
 
     /**
@@ -79,6 +84,29 @@ public final class Ledger {
         private Ballot chosenIn = Ballot.ZERO;
     }
 
+    /** A disk has adopted a founding record with this first slot. */
+    void adopted(Slot first) {
+        beginnings.add(first);
+    }
+
+    /** A majority has adopted this founding record. */
+    void founded(Slot first, Configuration initial) {
+        electorates.founded(first, initial);
+        base = first.before().number();
+        prefix = Math.max(prefix, base);
+    }
+
+    /** The first slot of the ledger. */
+    public Slot first() {
+        return new Slot(base + 1);
+    }
+
+    /** Whether all is chosen through this slot, or a node may have skipped to it at a founding. */
+    public boolean reaches(Slot through) {
+        boolean isEmpty = prefix == 0 && !electorates.latest().hasDisks();
+        return isEmpty || through.number() <= prefix || beginnings.contains(through.next());
+    }
+
     /** Counts a vote that has become durable. */
     void vote(NodeId voter, Ballot ballot, Slot slot, Decree decree) {
         isGoverned(slot, () -> "node " + voter + " votes in " + ballot + " for " + decree);
@@ -120,14 +148,14 @@ public final class Ledger {
         }
         entry.chosenIn = poll.ballot();
         entry.choice = Optional.of(new Choice(decree, moment.getAsLong(), now.getAsLong()));
-        while (prefix < entries.size() && entries.get((int) prefix).choice.isPresent()) {
+        while (choice(prefix().next()).isPresent()) {
             prefix++;
             Decree next = chosen(prefix()).decree();
             electorates.chosen(prefix(), next);
             if (next instanceof Decree.Opened(Ballot ballot)) {
                 opened.put(prefix(), ballot);
                 // Slots above may have been chosen before this one was.
-                for (long above = prefix + 1; above <= entries.size(); above++) {
+                for (long above = prefix + 1; above <= base + entries.size(); above++) {
                     if (entry(new Slot(above)).choice.isPresent()) {
                         choosesInTime(new Slot(above), entry(new Slot(above)).chosenIn);
                     }
@@ -139,7 +167,7 @@ public final class Ledger {
     /** A node that acts in a slot must know which configuration governs it. */
     void isGoverned(Slot slot, Supplier<String> act) {
         Law.ALPHA.check(
-                slot.number() <= prefix + electorates.alpha(),
+                slot.number() > base && slot.number() <= prefix + electorates.alpha(),
                 () -> "slot " + slot + ": " + act.get() + ", and the ledger is chosen through " + prefix);
     }
 
@@ -154,7 +182,7 @@ public final class Ledger {
     }
 
     public Optional<Choice> choice(Slot slot) {
-        return slot.number() > entries.size() ? Optional.empty() : entry(slot).choice;
+        return has(slot) ? entry(slot).choice : Optional.empty();
     }
 
     /** The decree chosen in a slot that was shown to be in the prefix. */
@@ -180,13 +208,17 @@ public final class Ledger {
     }
 
     List<Poll> polls(Slot slot) {
-        return slot.number() > entries.size() ? List.of() : entry(slot).polls;
+        return has(slot) ? entry(slot).polls : List.of();
+    }
+
+    private boolean has(Slot slot) {
+        return slot.number() > base && slot.number() <= base + entries.size();
     }
 
     private Entry entry(Slot slot) {
-        while (entries.size() < slot.number()) {
+        while (base + entries.size() < slot.number()) {
             entries.add(new Entry());
         }
-        return entries.get((int) slot.number() - 1);
+        return entries.get(Math.toIntExact(slot.number() - base - 1));
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.simulation.sabotage;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -72,6 +73,11 @@ class DoorAround implements Coordinator {
     @Override
     public CompletableFuture<Answer<Duration>> remainingLockDelay(LockName lock) {
         return honest.remainingLockDelay(lock);
+    }
+
+    @Override
+    public FirstPositions firstPositions() {
+        return honest.firstPositions();
     }
 
     @Override

@@ -26,6 +26,7 @@ final class Chronicle {
 
     private final List<Entry> entries = new ArrayList<>();
     private final Owners owners = new Owners();
+    private final Slot first;
     private final Configuration founding;
     private final int alpha;
 
@@ -58,17 +59,18 @@ final class Chronicle {
         }
     }
 
-    private Chronicle(Configuration founding, int alpha) {
+    private Chronicle(Slot first, Configuration founding, int alpha) {
+        this.first = first;
         this.founding = founding;
         this.alpha = alpha;
     }
 
     static Chronicle of(Ledger ledger) {
         Chronicle chronicle = new Chronicle(
-                ledger.electorates().in(Slot.ZERO.next()), ledger.electorates().alpha());
+                ledger.first(), ledger.electorates().in(ledger.first()), ledger.electorates().alpha());
         long instant = 0;
         long moment = 0;
-        for (long number = 1; number <= ledger.prefix().number(); number++) {
+        for (long number = ledger.first().number(); number <= ledger.prefix().number(); number++) {
             Ledger.Choice choice = ledger.chosen(new Slot(number));
             instant = Math.max(instant, choice.instant());
             moment = Math.max(moment, choice.moment());
@@ -111,9 +113,13 @@ final class Chronicle {
     }
 
     Optional<Entry> at(Position position) {
-        return position.number() < 1 || position.number() > entries.size()
-                ? Optional.empty()
-                : Optional.of(entries.get((int) position.number() - 1));
+        long index = position.number() - first.number();
+        return index < 0 || index >= entries.size() ? Optional.empty() : Optional.of(entries.get((int) index));
+    }
+
+    /** The position of a node that has begun the ledger, and has applied nothing. */
+    long beforeFirst() {
+        return first.before().number();
     }
 
     /** Plays the ledger on a fresh state and shows it after each slot. */
@@ -124,7 +130,10 @@ final class Chronicle {
     /** The same, and shows before each slot what is to come. */
     CoordinationState replay(BiConsumer<Entry, CoordinationState> before, Consumer<Replayed> after) {
         CoordinationState state = new CoordinationState();
-        SnapshotMetadata known = SnapshotMetadata.of(founding);
+        if (beforeFirst() > 0) {
+            state.beginCluster(new Position(first.number()));
+        }
+        SnapshotMetadata known = SnapshotMetadata.of(founding).raised(first.before(), founding);
         for (Entry entry : entries) {
             before.accept(entry, state);
             Optional<ApplyResult> applied = DecreeReader.enact(state, known, entry.decree());

@@ -46,6 +46,7 @@ final class ReplayChecker {
     void check(Chronicle chronicle) {
         chronicle.replay(this::check);
         byPosition.remove(0L);
+        byPosition.remove(chronicle.beforeFirst());
         Law.DURABLE.check(byPosition.isEmpty(), () -> "answers from beyond the ledger: " + byPosition);
     }
 

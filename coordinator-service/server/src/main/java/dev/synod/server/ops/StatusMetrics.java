@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -18,17 +19,25 @@ import java.util.function.ToDoubleFunction;
 public final class StatusMetrics implements MeterBinder {
 
     private final Supplier<NodeStatus> node;
+    private final LongSupplier firstSlot;
     private volatile Optional<MultiGauge> silence = Optional.empty();
     private volatile List<NodeId> measured = List.of();
 
-    public StatusMetrics(Supplier<NodeStatus> node) {
+    /** @param firstSlot returns the first slot of the cluster */
+    public StatusMetrics(Supplier<NodeStatus> node, LongSupplier firstSlot) {
         this.node = node;
+        this.firstSlot = firstSlot;
+    }
+
+    /** A rate of the last chosen slot would count all slots that the founding has skipped. */
+    private long chosen(NodeStatus status) {
+        return Math.max(0, status.chosenThrough().number() - firstSlot.getAsLong() + 1);
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        FunctionCounter.builder("synod.slots.chosen", node, n -> n.get().chosenThrough().number())
-                .description("last slot up to which all slots are known to be chosen")
+        FunctionCounter.builder("synod.slots.chosen", node, n -> chosen(n.get()))
+                .description("slots that are known to be chosen, from the first slot of the cluster on")
                 .register(registry);
         gauge("synod.slots.applied", "last applied slot", s -> s.appliedThrough().number())
                 .register(registry);

@@ -4,7 +4,6 @@ import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
-import dev.synod.api.Generations;
 import dev.synod.api.ProblemType;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.server.rest.http.AcceptsListingParameters;
@@ -165,15 +164,16 @@ class ElectionController {
         @Override
         public Result<News> begin() {
             var now = elections.election(election, request);
-            if (now instanceof Result.Ok<Election> ok && hasSeen(ok.body().position(), ok.position().number())) {
+            if (now instanceof Result.Ok<Election> ok
+                    && hasSeen(ok.body().position(), elections.firstPosition(), ok.position().number())) {
                 return now.map(_ -> new News(last.orElseThrow(), _ -> {}));
             }
             return now.map(this::news);
         }
 
         /** A later id proves nothing if it is from before a restore, or from an earlier installation. */
-        boolean hasSeen(long change, long ledger) {
-            return last.filter(id -> id == change || (id > change && !Generations.isLater(ledger, id)))
+        boolean hasSeen(long change, long first, long ledger) {
+            return last.filter(id -> id == change || (id > change && id >= first))
                     .filter(id -> id <= ledger || request.readsLocally())
                     .isPresent();
         }

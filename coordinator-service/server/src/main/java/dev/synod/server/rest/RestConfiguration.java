@@ -140,8 +140,8 @@ public class RestConfiguration {
     }
 
     @Bean
-    ReplyWriter replyWriter(JsonMapper mapper, UnreadAnswers unread) {
-        return new ReplyWriter(mapper, unread);
+    ReplyWriter replyWriter(JsonMapper mapper, UnreadAnswers unread, NodeClient node) {
+        return new ReplyWriter(mapper, unread, node::firstPositions);
     }
 
     @Bean

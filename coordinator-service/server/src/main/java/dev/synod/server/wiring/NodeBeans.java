@@ -222,7 +222,7 @@ class NodeBeans {
 
     @Bean
     StatusMetrics standingMeters(Node node) {
-        return new StatusMetrics(node::status);
+        return new StatusMetrics(node::status, () -> node.firstPositions().first());
     }
 
     @Bean
@@ -301,7 +301,7 @@ class NodeBeans {
 
     @Bean
     WarmUp warmUp(JsonMapper mapper, Node node) {
-        return new WarmUp(mapper, () -> node.status().appliedThrough().number());
+        return new WarmUp(mapper, () -> node.status().appliedThrough().number() - node.firstPositions().first());
     }
 
     /** Logs the error that stopped the node, and ends the process. */

@@ -1,13 +1,15 @@
 package dev.synod.server.wiring;
 
-import dev.synod.api.Generations;
 import dev.synod.node.Snapshot;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
 import dev.synod.paxos.Configuration;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.FeatureLevel;
+import dev.synod.paxos.Founding;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
+import dev.synod.paxos.SnapshotMetadata;
 import dev.synod.server.cli.command.SnapshotTools;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
@@ -18,13 +20,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Creates a new cluster's node from a snapshot of another cluster. */
 public final class SnapshotRestore implements SnapshotTools {
 
-    /** Keeps the new cluster's tokens below 2^53, so that each JSON parser reads them exactly. */
-    private static final long LARGEST_TOKEN = 9_000 * Generations.LENGTH;
+    /** More than the metadata of any snapshot. */
+    private static final int METADATA_BYTES = 1 << 20;
 
     @Override
     public long check(byte[] snapshot) throws Refusal {
@@ -32,12 +37,39 @@ public final class SnapshotRestore implements SnapshotTools {
     }
 
     @Override
-    public long lastSlot(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return SnapshotCodec.lastSlot(in.readNBytes(SnapshotCodec.HEAD)).orElse(0);
-        } catch (IOException missingOrPrivate) {
-            return 0;
+    public void checkReplacement(Path file, byte[] snapshot) throws Refusal {
+        var saved = metadata(file);
+        if (saved.isEmpty()) {
+            return;
         }
+        var taken = SnapshotCodec.metadata(snapshot).orElseThrow();
+        if (Collections.disjoint(disks(saved.get()), disks(taken))) {
+            throw new Refusal(file + " is the backup of another cluster, so nothing was saved: none of its voters is"
+                    + " in this one. If this cluster has lost its data, restore that backup. Otherwise name another"
+                    + " file, or move that one away");
+        }
+        if (saved.get().through().isAbove(taken.through())) {
+            throw new Refusal(file + " has the state through slot " + saved.get().through() + ", but this instance"
+                    + " only through slot " + taken.through() + ", so nothing was saved. If the instance lags, use"
+                    + " another --url. Otherwise name another file");
+        }
+    }
+
+    /** Empty if there is no such file, or it is no snapshot. */
+    private static Optional<SnapshotMetadata> metadata(Path file) throws Refusal {
+        try (var in = Files.newInputStream(file)) {
+            return SnapshotCodec.metadata(in.readNBytes(METADATA_BYTES));
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new Refusal(file + " cannot be read (" + unreadable.getMessage() + ") and may be the backup of"
+                    + " another cluster, so nothing was saved. Name another file, or move that one away", unreadable);
+        }
+    }
+
+    /** Each disk has a random identity, also a restored one. So two clusters have none in common. */
+    private static Collection<DiskId> disks(SnapshotMetadata metadata) {
+        return metadata.latest().voters().disks().values();
     }
 
     @Override
@@ -62,7 +94,7 @@ public final class SnapshotRestore implements SnapshotTools {
                         + ", but this release supports only " + FeatureLevel.NEWEST
                         + ". Use the release of that cluster");
             }
-            var through = inNextGeneration(contents.through(), wanted.above());
+            var through = restoredThrough(contents.through(), level, wanted.above());
             var raised = contents.raised(through, Configuration.founding(members.texts()));
             found(wanted.directory(), new Identity(wanted.cluster(), node), raised);
             return through.number();
@@ -80,14 +112,21 @@ public final class SnapshotRestore implements SnapshotTools {
         }
     }
 
-    /** Each token of one generation gives the same slot, so the nodes agree also if they were given different ones. */
-    private static Slot inNextGeneration(Slot last, long token) {
-        if (token < 0 || token > LARGEST_TOKEN) {
+    /**
+     * The slot of the restored state: the same on each node, whenever it is restored. The founder's clock then decides
+     * where the cluster begins. But if a founder has only level 11, it begins right here.
+     */
+    private static Slot restoredThrough(Slot last, int level, long token) {
+        if (token < 0 || token > Founding.LATEST) {
             throw new InvalidServerSettingException(
-                    "--above must be a fencing token from 0 to " + LARGEST_TOKEN + ", not " + token);
+                    "--above must be a fencing token from 0 to " + Founding.LATEST + ", not " + token);
         }
-        long skipped = Math.max(0, Generations.of(token) - Generations.of(last.number()));
-        return last.plus((skipped + 1) * Generations.LENGTH);
+        long through = Math.max(token, last.number() + (level < FeatureLevel.LEVEL_12 ? Founding.LEAP : 1));
+        if (through > (1L << 53) - 2 * Founding.LEAP) {
+            throw new InvalidServerSettingException("the backup's slot " + last + " is too near to 2^53, beyond which"
+                    + " clients misread fencing tokens. Set up a new cluster, and forget the old tokens");
+        }
+        return new Slot(through);
     }
 
     private static void found(Path directory, Identity identity, SnapshotContents contents) {

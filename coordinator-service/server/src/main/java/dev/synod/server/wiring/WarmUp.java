@@ -32,7 +32,7 @@ final class WarmUp implements ApplicationListener<ApplicationReadyEvent> {
     private final JsonMapper mapper;
     private final LongSupplier appliedSlot;
 
-    /** @param appliedSlot returns the last slot that this instance's node has applied */
+    /** @param appliedSlot returns the last slot that this instance's node has applied, counted from the first */
     WarmUp(JsonMapper mapper, LongSupplier appliedSlot) {
         this.mapper = mapper;
         this.appliedSlot = appliedSlot;

@@ -6,6 +6,7 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
 import dev.synod.paxos.Configuration;
+import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
@@ -46,6 +47,29 @@ class BackupTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {2, 1_799_000_000_000_000L})
+    void noStateReplacesTheBackupOfAnotherCluster(long slot) throws IOException {
+        var others = snapshotThrough(500, new DiskId(8));
+        Files.write(file(), others);
+
+        var run = backUp(slot);
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.said()).contains("backup of another cluster", "another file");
+        assertThat(file()).hasBinaryContent(others);
+    }
+
+    @Test
+    void aBackupThatThisReleaseCannotReadStays() throws IOException {
+        var unknown = snapshotThrough(500);
+        unknown[Long.BYTES]++; // its version
+        Files.write(file(), unknown);
+
+        assertThat(backUp(501).said()).contains("cannot be read", "another file");
+        assertThat(file()).hasBinaryContent(unknown);
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {500, 501})
     void theSameOrALaterStateReplacesIt(long slot) throws IOException {
         Files.write(file(), snapshotThrough(500));
@@ -74,7 +98,12 @@ class BackupTest {
     }
 
     private static byte[] snapshotThrough(long slot) {
-        var members = Configuration.founding(new TreeMap<>(Map.of(new NodeId(1), "a:7172")));
+        return snapshotThrough(slot, new DiskId(7));
+    }
+
+    private static byte[] snapshotThrough(long slot, DiskId disk) {
+        var node = new NodeId(1);
+        var members = Configuration.founding(new TreeMap<>(Map.of(node, "a:7172"))).withDisk(node, disk);
         var empty = new SnapshotContents(SnapshotMetadata.of(members), new CoordinationState());
         return SnapshotCodec.encode(slot == 0 ? empty : empty.raised(new Slot(slot), members));
     }

@@ -22,8 +22,8 @@ class RestoreCommandTest {
         }
 
         @Override
-        public long lastSlot(Path file) {
-            return 1;
+        public void checkReplacement(Path file, byte[] snapshot) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

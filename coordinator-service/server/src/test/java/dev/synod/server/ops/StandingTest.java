@@ -110,9 +110,9 @@ class StandingTest {
         @Test
         void tellHowTheNodeStandsInTheWordsOfTheDesign() {
             var registry = new SimpleMeterRegistry();
-            new StatusMetrics(() -> FOLLOWING).bindTo(registry);
+            new StatusMetrics(() -> FOLLOWING, () -> 11).bindTo(registry);
 
-            assertThat(registry.get("synod.slots.chosen").functionCounter().count()).isEqualTo(41);
+            assertThat(registry.get("synod.slots.chosen").functionCounter().count()).isEqualTo(31);
             assertThat(registry.get("synod.slots.applied").gauge().value()).isEqualTo(40);
             assertThat(registry.get("synod.ballot.round").gauge().value()).isEqualTo(7);
             assertThat(registry.get("synod.presiding").gauge().value()).isZero();
@@ -136,7 +136,7 @@ class StandingTest {
         void followTheMembers() {
             var registry = new SimpleMeterRegistry();
             var now = new AtomicReference<>(FOLLOWING);
-            var meters = new StatusMetrics(now::get);
+            var meters = new StatusMetrics(now::get, () -> 1);
             meters.bindTo(registry);
 
             var joined = new NodeStatus.Peer(new NodeId(9), Optional.empty(), Slot.ZERO, Duration.ZERO);

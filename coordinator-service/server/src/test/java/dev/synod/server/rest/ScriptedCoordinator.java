@@ -1,5 +1,6 @@
 package dev.synod.server.rest;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
@@ -252,6 +253,11 @@ final class ScriptedCoordinator implements Coordinator {
     @Override
     public CompletableFuture<Snapshot> snapshot() {
         return node.snapshot();
+    }
+
+    @Override
+    public FirstPositions firstPositions() {
+        return FirstPositions.ONE;
     }
 
     @Override

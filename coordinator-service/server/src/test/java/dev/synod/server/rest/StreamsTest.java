@@ -113,19 +113,19 @@ class StreamsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "36, 40, linearizable, true",
-        "36, 1000000000020, linearizable, false",
-        "9, 1000000000020, linearizable, true",
-        "36, 20, local, true"
+        "36, 1, linearizable, true",
+        "36, 500, linearizable, false",
+        "9, 500, linearizable, true",
+        "90, 1, local, true"
     })
-    void trustALaterIdOnlyWithoutARestore(long id, long ledger, String consistency, boolean hasSeen) {
+    void trustALaterIdOnlyWithoutARestore(long id, long first, String consistency, boolean hasSeen) {
         var request = new MockHttpServletRequest();
         request.setParameter("consistency", consistency);
         request.setQueryString("consistency=" + consistency);
         var stream = new ElectionStream(
                 elections, mapper, "e", Optional.of(id), contexts.of(request), new UnreadAnswers(1), () -> false);
 
-        assertThat(stream.hasSeen(9, ledger)).isEqualTo(hasSeen);
+        assertThat(stream.hasSeen(9, first, first + 40)).isEqualTo(hasSeen);
     }
 
     /** For the client, the answer is complete after the headers. So it uses the connection again. */

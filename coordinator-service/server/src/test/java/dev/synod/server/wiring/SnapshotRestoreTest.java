@@ -3,12 +3,12 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.api.Generations;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.SnapshotCodec;
 import dev.synod.node.SnapshotContents;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.FeatureLevel;
+import dev.synod.paxos.Founding;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.SnapshotMetadata;
 import dev.synod.server.cli.command.SnapshotTools.Wanted;
@@ -81,11 +81,14 @@ class SnapshotRestoreTest {
     }
 
     @Test
-    void aSecondRestoreOfOneFileBeginsAboveAllTokensOfTheFirst() throws Exception {
-        long first = restoreAbove(0);
+    void aBackupOfLevel11LeapsByItselfSinceItsFounderMayNotLookAtTheClock() throws Exception {
+        assertThat(new SnapshotRestore().restore(snapshotOfLevel(FeatureLevel.OLDEST))).isEqualTo(Founding.LEAP);
+    }
 
-        assertThat(restoreAbove(17)).isEqualTo(first);
-        assertThat(restoreAbove(first)).isEqualTo(restoreAbove(first + 5_000)).isEqualTo(2 * Generations.LENGTH);
+    @Test
+    void aRestoreStaysBehindTheClockUnlessATokenSaysOtherwise() throws Exception {
+        assertThat(restoreAbove(0)).isOne();
+        assertThat(restoreAbove(Founding.LATEST)).isEqualTo(Founding.LATEST);
         assertThatThrownBy(() -> restoreAbove(Long.MAX_VALUE)).hasMessageStartingWith("--above must be");
         assertThatThrownBy(() -> restoreAbove(-1)).hasMessageStartingWith("--above must be");
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
                     + "with the same file, the same cluster id and the same members. Then start the nodes with these "
                     + "settings.",
             "",
-            "The new cluster's slots begin far above the snapshot's, and so do its fencing tokens. "
+            "The new cluster's fencing tokens begin at the microseconds since 1970, above all earlier ones. "
                     + "Never start the old cluster again: the new one does not know what the old one granted after the "
                     + "snapshot. For the same reason, stop the applications before the new cluster starts."
         },
@@ -64,9 +64,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--above",
             paramLabel = "TOKEN",
-            description = "any fencing token that the last cluster has issued, or the slot that its restore printed. "
-                    + "Give it for each node if the snapshot is older than that cluster, as when you restore a file "
-                    + "a second time. Otherwise the tokens repeat")
+            description = "only if a clock is wrong, or was when the last cluster began: the largest fencing token "
+                    + "that you know of that cluster. Give the same one for each node")
     private long above;
 
     @Spec
@@ -81,8 +80,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try {
             long through = backups.restore(new SnapshotTools.Wanted(file, directory, cluster, node, members, above));
             spec.commandLine().getOut().println("""
-                    node %d of cluster %s is created in %s. Its slots begin after %d.
-                    If an earlier restore has led to tokens that large, restore all nodes again with --above.
+                    node %d of cluster %s is created in %s. Its slots begin above %d.
                     Start the node with
                       synod server --synod.cluster.id=%s --synod.node.id=%d --synod.node.data-dir=%s \\
                           --synod.cluster.members=%s"""

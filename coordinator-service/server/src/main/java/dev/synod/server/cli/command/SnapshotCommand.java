@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the file is complete and on disk",
-            " 1:the snapshot is incomplete, empty or older than the file, or the file cannot be written",
+            " 1:the snapshot is incomplete or empty, or the file cannot be written or must not be replaced",
             "69:no instance answered",
             "77:the instance refused"
         },
@@ -42,7 +42,7 @@ public final class SnapshotCommand extends InstanceCommand {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "the file to write; an old one is replaced only by a complete one that is not older")
+            description = "the file to write; a backup is replaced only by one of the same cluster that is not older")
     private Path file = Path.of("synod.snapshot");
 
     public SnapshotCommand(SnapshotTools backups) {
@@ -71,12 +71,7 @@ public final class SnapshotCommand extends InstanceCommand {
                 return failed("this instance has no state yet, so nothing was saved. Give --url a voter that has its"
                         + " data; synod status shows them");
             }
-            long saved = backups.lastSlot(file);
-            if (saved > through) {
-                return failed(file + " has the state through slot " + saved + ", but this instance only through slot "
-                        + through + ", so nothing was saved. If the instance lags, use another --url. If its cluster"
-                        + " is new, name another file");
-            }
+            backups.checkReplacement(file, download.bytes());
             write(file, download.bytes());
             out().println(
                     "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));

@@ -8,10 +8,10 @@ public interface SnapshotTools {
     /** Checks that the bytes are a complete snapshot, and returns its last slot. */
     long check(byte[] snapshot) throws Refusal;
 
-    /** The last slot of the snapshot in a file, without a check; 0 if the file has none, or cannot be read. */
-    long lastSlot(Path file);
+    /** Refuses to replace a file with a checked snapshot, if it holds a backup of another cluster or a later one. */
+    void checkReplacement(Path file, byte[] snapshot) throws Refusal;
 
-    /** Creates a node of a new cluster, and returns the slot after which that cluster begins. */
+    /** Creates a node of a new cluster, and returns a slot above which that cluster begins. */
     long restore(Wanted wanted) throws Refusal;
 
     /**
@@ -19,7 +19,7 @@ public interface SnapshotTools {
      *
      * @param file the snapshot, the same for all nodes of the new cluster
      * @param members in the form of {@code synod.cluster.members}
-     * @param above a fencing token of the cluster that ran last; 0 if the snapshot is of that cluster
+     * @param above a fencing token of the cluster that ran last, in case the clock is behind it; else 0
      */
     record Wanted(Path file, Path directory, String cluster, int node, String members, long above) {}
 
@@ -27,6 +27,10 @@ public interface SnapshotTools {
     final class Refusal extends Exception {
 
         private static final long serialVersionUID = 1L;
+
+        public Refusal(String sentence) {
+            super(sentence);
+        }
 
         public Refusal(String sentence, Throwable cause) {
             super(sentence, cause);

@@ -4,6 +4,7 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.ProblemType.Happened;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Deferred;
 import dev.synod.service.Result;
@@ -16,6 +17,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.context.request.NativeWebRequest;
@@ -37,8 +39,10 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
     private final JsonMapper mapper;
     private final UnreadAnswers unread;
+    private final Supplier<FirstPositions> firstPositions;
 
-    public ReplyWriter(JsonMapper mapper, UnreadAnswers unread) {
+    public ReplyWriter(JsonMapper mapper, UnreadAnswers unread, Supplier<FirstPositions> firstPositions) {
+        this.firstPositions = firstPositions;
         this.mapper = mapper;
         this.unread = unread;
     }
@@ -188,8 +192,9 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         }
     }
 
-    private static void headers(Position position, CausalContext known, HttpServletResponse response) {
+    private void headers(Position position, CausalContext known, HttpServletResponse response) {
         response.setHeader(POSITION, position.toString());
+        response.setHeader(FirstPositions.HEADER, firstPositions.get().toString());
         response.setHeader("Cache-Control", "no-store"); // the state may change at any time
         // Only the context of a request that no session learns can be too long. Its client has it already.
         if (!known.isEmpty() && known.isShort()) {

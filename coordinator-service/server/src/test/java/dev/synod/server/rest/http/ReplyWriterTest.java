@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchException;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Result;
 import jakarta.servlet.ServletOutputStream;
@@ -22,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 class ReplyWriterTest {
 
     private final IOException brokenPipe = new IOException("Broken pipe");
-    private final ReplyWriter writer = new ReplyWriter(JsonMapper.builder().build(), new UnreadAnswers(1 << 20));
+    private final ReplyWriter writer =
+            new ReplyWriter(JsonMapper.builder().build(), new UnreadAnswers(1 << 20), () -> FirstPositions.ONE);
 
     public record Page(List<String> events) {}
 

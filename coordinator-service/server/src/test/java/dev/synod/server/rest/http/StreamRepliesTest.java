@@ -3,6 +3,7 @@ package dev.synod.server.rest.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.name.Position;
 import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.service.RequestWaiter.Waited;
@@ -20,7 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 class StreamRepliesTest {
 
     private final Semaphore places = new Semaphore(1);
-    private final ReplyWriter writer = new ReplyWriter(new JsonMapper(), new UnreadAnswers(1 << 20));
+    private final ReplyWriter writer =
+            new ReplyWriter(new JsonMapper(), new UnreadAnswers(1 << 20), () -> FirstPositions.ONE);
     private final StreamReplies streams = new StreamReplies(places, Duration.ofSeconds(1));
 
     /** A browser closes its stream whenever it leaves a page. */

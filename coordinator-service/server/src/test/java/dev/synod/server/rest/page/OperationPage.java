@@ -136,6 +136,11 @@ final class OperationPage implements GlobalOperationCustomizer {
                         "Synod-Position",
                         new Header()
                                 .description("The answer is based on every decree up to this slot.")
+                                .schema(new StringSchema()))
+                .addHeaderObject(
+                        "Synod-First-Position",
+                        new Header()
+                                .description("Where the cluster began, then those that it was restored from.")
                                 .schema(new StringSchema()));
         if (answers.status() == 201) {
             response.addHeaderObject("Location", new Header().description("Where it is.").schema(new StringSchema()));
