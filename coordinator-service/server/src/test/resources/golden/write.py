@@ -283,6 +283,8 @@ def early():
         node.ask("PUT", "locks/gate/holds/a", one)
         node.ask("DELETE", "locks/gate/holds/a")
     node.ask("POST", "topics/crowd/events", crowd[-1] | {"type": "counted", "data": 30, "causes": causes[:1]})
+    node.ask("PUT", "topics/orders/consumers/audit", {"sequence": 1})
+    node.ask("PUT", "topics/crowd/consumers/counter", {"sequence": 30})
     node.ask("PUT", "locks/delayed/holds/a", {"ttl": "1s", "lockDelay": "50s"})
     until("an expiry", lambda: node.send("GET", "locks/delayed/holds/a")[0] != 200)
     node.send("PUT", "holds/waiting", shop | {"locks": [{"lock": "delayed"}, {"lock": "free"}], "queue": True})
@@ -292,6 +294,7 @@ def early():
              "topics/synod.elections/events"]
     node.answers("backup", [path for path in STORY if path not in later] + [
         "jobs/sweep/runs", "topics/orders/consumers/mailer", "topics/crowd/events?after=29", "holds/waiting",
+        "topics/orders/consumers/audit", "topics/crowd/consumers/counter",
         "topics/synod.locks/events?limit=9", "topics/synod.elections/events?limit=5"])
     node.kill()
     store("directory", node)

@@ -21,6 +21,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,7 +146,7 @@ final class EarlyBackup {
         forgottenSessions = in.number();
         instant();
         topics();
-        each(() -> out.text(in.text()).text(in.text()).number(in.number())); // cursors
+        cursors();
         repeat(sessions, this::clockAndKeys);
         leftBehind(locks);
         leftBehind(elections);
@@ -322,6 +323,16 @@ final class EarlyBackup {
         out.text(in.text()).integer(in.integer());
         optional(this::number);
         Parts.writeShared(context(), out);
+    }
+
+    /** Sorts them by their names. */
+    private void cursors() {
+        record Cursor(String topic, String consumer, long sequence) {}
+        var all = new ArrayList<Cursor>();
+        repeat(in.count(), () -> all.add(new Cursor(in.text(), in.text(), in.number())));
+        all.sort(Comparator.comparing(Cursor::topic).thenComparing(Cursor::consumer));
+        out.number(all.size());
+        all.forEach(cursor -> out.text(cursor.topic()).text(cursor.consumer()).number(cursor.sequence()));
     }
 
     private void clockAndKeys() {
