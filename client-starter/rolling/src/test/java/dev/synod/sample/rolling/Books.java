@@ -37,6 +37,15 @@ final class Books {
                 .toList();
     }
 
+    /** The sequences of the events that {@code Hearing} was called with, in their order. */
+    List<Long> heard() {
+        return ask("select sequence from heard order by sequence", 1).stream().map(row -> (Long) row.get(0)).toList();
+    }
+
+    int payouts() {
+        return ask("select cents from payout where cents > 0", 1).size();
+    }
+
     /** What was paid, less what orders that are paid out come to: zero where each was paid once. */
     long overpaid() {
         return ((Number) ask("select (select coalesce(sum(cents), 0) from payout)"

@@ -1,5 +1,7 @@
 package dev.synod.sample.rolling;
 
+import com.jayway.jsonpath.DocumentContext;
+import com.jayway.jsonpath.JsonPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -23,9 +25,10 @@ final class ChildProcess implements AutoCloseable {
     private static final Duration START = Duration.ofSeconds(90);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private final List<String> command = new ArrayList<>();
+    private final List<String> arguments;
     private final Path log;
     private final URI address;
+    private Program program;
     private Process process;
 
     /** What its JVM runs, as the JVM's options. */
@@ -35,16 +38,19 @@ final class ChildProcess implements AutoCloseable {
     ChildProcess(Program program, int port, Path log, List<String> arguments) {
         address = URI.create("http://127.0.0.1:" + port);
         this.log = log;
+        this.program = program;
+        this.arguments = arguments;
+        process = launch();
+    }
+
+    private Process launch() {
+        var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // A quick start counts here: the JVM's first compiler alone.
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
         command.addAll(program.options());
         command.addAll(arguments);
-        command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port));
-        process = launch();
-    }
-
-    private Process launch() {
+        command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + address.getPort()));
         try {
             return new ProcessBuilder(command)
                     .redirectErrorStream(true)
@@ -85,6 +91,20 @@ final class ChildProcess implements AutoCloseable {
 
     void startAgain() {
         process = launch();
+    }
+
+    void startAgain(Program other) {
+        program = other;
+        startAgain();
+    }
+
+    /** The JSON that it answers. */
+    DocumentContext read(String path) {
+        try (var body = address.resolve(path).toURL().openStream()) {
+            return JsonPath.parse(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The status of the answer; 0 where there is none. */

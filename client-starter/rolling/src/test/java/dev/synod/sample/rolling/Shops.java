@@ -17,9 +17,12 @@ import java.util.stream.IntStream;
 /** Coordinators, and beside each an instance of the sample, AOT-processed, but at least two; on one PostgreSQL. */
 final class Shops implements AutoCloseable {
 
+    static final Program SERVER = new Program(
+            List.of("@" + Path.of("../../coordinator-service/server/target/application/options").toAbsolutePath()));
+
+    private static final Program SAMPLE =
+            new Program(List.of("-Dspring.aot.enabled=true", "-jar", System.getProperty("synod.sample.jar")));
     private static final Path HERE = Path.of("target").toAbsolutePath();
-    private static final Path SERVER =
-            Path.of("../../coordinator-service/server/target/application/options").toAbsolutePath();
 
     private final Path directory;
     private final EmbeddedPostgres postgres;
@@ -28,6 +31,11 @@ final class Shops implements AutoCloseable {
 
     /** All ready, in a directory of that name, with sessions of that TTL. */
     Shops(String name, Duration ttl, int nodes) {
+        this(name, ttl, nodes, SERVER, SAMPLE);
+    }
+
+    /** As above, with other programs than those of this build. */
+    Shops(String name, Duration ttl, int nodes, Program server, Program sample) {
         directory = emptied(HERE.resolve("rolling").resolve(name));
         try {
             postgres = EmbeddedPostgres.builder().start();
@@ -35,9 +43,8 @@ final class Shops implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         try {
-            startCoordinators(new Program(List.of("@" + SERVER)), nodes);
-            var sample = System.getProperty("synod.sample.jar");
-            startInstances(new Program(List.of("-Dspring.aot.enabled=true", "-jar", sample)), ttl);
+            startCoordinators(server, nodes);
+            startInstances(sample, ttl);
         } catch (RuntimeException | Error failed) {
             close();
             throw failed;
@@ -101,6 +108,10 @@ final class Shops implements AutoCloseable {
 
     String url() {
         return "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres";
+    }
+
+    List<ChildProcess> coordinators() {
+        return List.copyOf(coordinators);
     }
 
     List<ChildProcess> instances() {

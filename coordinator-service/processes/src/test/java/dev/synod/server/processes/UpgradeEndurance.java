@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Two releases side by side: three voters get the next release one by one under load, then the old one again, then the
- * next one after all, and an operator finishes the upgrade. Until there is a newer release, the next one is this one
- * with an artificial feature level. Run by {@code scripts/upgrade}.
+ * next one after all, and an operator finishes the upgrade. If the old release has the newest feature level too, the
+ * next one gets an artificial one. Run by {@code scripts/upgrade}.
  */
 class UpgradeEndurance {
 
@@ -28,9 +28,8 @@ class UpgradeEndurance {
     private static final int ALPHA = 2_048;
 
     private static final Duration LEAVE = Duration.ofSeconds(30);
-    private static final int LEVEL = FeatureLevel.NEWEST + 1;
-    private static final List<String> NEXT = List.of("-Ddev.synod.feature-level=" + LEVEL);
 
+    private long nextLevel;
     private long commands;
     private long sentAgain;
 
@@ -40,13 +39,18 @@ class UpgradeEndurance {
         try (var cluster = new ClusterOfProcesses("upgrade", 3)) {
             cluster.nodes().forEach(InstanceProcess::runOldRelease);
             cluster.start();
-            replaceAll(cluster, "the next release", node -> node.runThisRelease(NEXT));
+            nextLevel = Math.max(FeatureLevel.NEWEST, level(cluster.node(1)) + 1);
+            replaceAll(cluster, "the next release", this::runNextRelease);
             replaceAll(cluster, "the old release again", InstanceProcess::runOldRelease);
-            replaceAll(cluster, "the next release after all", node -> node.runThisRelease(NEXT));
+            replaceAll(cluster, "the next release after all", this::runNextRelease);
             finish(cluster);
             aNodeOfTheOldReleaseSaysWhatItNeeds(cluster);
         }
         System.out.printf("%d requests, %d sent again, 0 not settled by that%n", commands, sentAgain);
+    }
+
+    private void runNextRelease(InstanceProcess node) {
+        node.runThisRelease(List.of("-Ddev.synod.feature-level=" + nextLevel));
     }
 
     private interface Release {
@@ -123,21 +127,23 @@ class UpgradeEndurance {
         try (var clients = clients(cluster);
                 var shown = Verb.run("upgrade", "--url", cluster.node(2).url());
                 var finished = Verb.run("upgrade", "--finish", "--url", cluster.node(2).url())) {
-            assertThat(shown.said()).contains("All members support level " + LEVEL + ". Finish the upgrade");
+            assertThat(shown.said()).contains("All members support level " + nextLevel + ". Finish the upgrade");
             assertThat(finished.exitCode()).as(finished.said()).isZero();
-            assertThat(finished.said()).contains("the cluster has feature level " + LEVEL);
+            assertThat(finished.said()).contains("the cluster has feature level " + nextLevel);
             clients.awaitMore(ALPHA);
-            Await.until("the level", LEAVE, () -> level(cluster.node(1)) == LEVEL);
-            opensSessions(cluster.node(3));
+            Await.until("the level", LEAVE, () -> level(cluster.node(1)) == nextLevel);
+            usesLevel12(cluster.node(3));
             count(clients);
         }
         System.out.printf("upgrade finished: %d requests so far, %s%n", commands, compared(cluster));
     }
 
-    /** A release from before this feature has refused it until now. */
-    private static void opensSessions(InstanceProcess node) {
-        var body = "{\"open\":{\"process\":\"p\",\"key\":\"k\"}}";
-        assertThat(node.put("/v1/locks/opening/holds/a", body).status()).isEqualTo(200);
+    /** So the states that are compared next have something that release 0.1.0 cannot store. */
+    private static void usesLevel12(InstanceProcess node) {
+        var session = node.post("/v1/sessions", "{\"process\":\"p\",\"ttl\":\"1h\"}").text("id");
+        var uses = "{\"uses\":[{\"kind\":\"job\",\"name\":\"j\",\"value\":\"shop\"}]}";
+        assertThat(node.post("/v1/sessions/" + session + "/names", uses).status()).isEqualTo(204);
+        doAllKinds(node, "upgraded");
     }
 
     private static long level(InstanceProcess node) {
@@ -153,7 +159,7 @@ class UpgradeEndurance {
         Await.until("an answer", ClusterOfProcesses.START, () -> node.statusOf("/v1/locks/l") == 503);
         Await.until("words", LEAVE, () -> node.get("/v1/locks/l").problem().equals("not-serving"));
         var said = node.get("/v1/locks/l").text("detail");
-        assertThat(said).contains("upgraded to feature level " + LEVEL).contains("Start the newer release on it");
+        assertThat(said).contains("upgraded to feature level " + nextLevel).contains("Start the newer release on it");
         assertThat(node.isReady()).isFalse();
         try (var clients = clients(cluster)) {
             clients.awaitMore(COMMANDS);
@@ -164,7 +170,7 @@ class UpgradeEndurance {
 
         node.terminate();
         assertThat(node.exitCode(LEAVE)).isZero();
-        node.runThisRelease(NEXT);
+        runNextRelease(node);
         cluster.start();
         System.out.println("it is back with the next release, " + compared(cluster));
     }
