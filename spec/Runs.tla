@@ -6,9 +6,10 @@
 (* of these. Whoever claims a firing first is its runner, and gets a       *)
 (* fencing token, the slot of the claim's decree. A run is finished by an  *)
 (* outcome that carries this token: succeeded, failed or skipped, and then *)
-(* it is never claimed again. If the runner's session ends before, the run is    *)
-(* abandoned and may be claimed again, so many times in all. To claim what *)
-(* one has claimed, or to repeat an outcome, changes nothing.              *)
+(* it is never claimed again. If the runner's session ends before, or the  *)
+(* runner gives the run back, it is abandoned and may be claimed again, so *)
+(* many times in all. To claim what one has claimed, or to repeat an       *)
+(* outcome, changes nothing.                                               *)
 (*                                                                         *)
 (* Some sessions claim only if their run will be alone: they are refused   *)
 (* while another firing of the job has a runner. It need not be an earlier *)
@@ -34,7 +35,7 @@
 (* while nobody has claimed the run again. So a run has one outcome; but   *)
 (* what its runner did elsewhere may have been done, and will be done      *)
 (* again by the next. Against that, the token protects resources as in     *)
-(* Locks (FENCED).                                                         *)
+(* Locks (FENCED), and FiringRows lets a transaction commit once.          *)
 (***************************************************************************)
 EXTENDS Integers, Sequences, FiniteSets
 
@@ -49,7 +50,7 @@ VARIABLES position, \* the slot of the last decree
           runs,     \* runs[f]: [state, session, token, attempt], where f is known
           horizon,  \* the newest firing that was forgotten, or 0
           paused,   \* whether the job is paused
-          claims,   \* all claims ever, in order: [firing, session, token]
+          claims,   \* all claims ever, in order: [firing, session, token, back]
           finished  \* all outcomes ever taken, in order: [firing, token, outcome]
 
 vars == <<position, ended, known, runs, horizon, paused, claims, finished>>
@@ -82,6 +83,9 @@ TokenFor(f, s) == s
 
 \* An outcome with the token t is taken: of the runner that is running.
 Takes(r, t) == r.state = "claimed" /\ r.token = t
+
+\* A run is given back with the token t: by the runner that is running.
+GivesBack(r, t) == r.state = "claimed" /\ r.token = t
 
 \* The runs that a session abandons when it ends.
 AbandonedBy(s) == {f \in known : runs[f].state = "claimed" /\ runs[f].session = s}
@@ -130,7 +134,7 @@ Claim(s, f) ==
   /\ LET t == TokenFor(f, position + 1)
          n == IF f \in known THEN runs[f].attempt + 1 ELSE 1
      IN /\ runs' = With(f, [state |-> "claimed", session |-> s, token |-> t, attempt |-> n])
-        /\ claims' = Append(claims, [firing |-> f, session |-> s, token |-> t])
+        /\ claims' = Append(claims, [firing |-> f, session |-> s, token |-> t, back |-> FALSE])
   /\ known' = known \cup {f}
   /\ position' = position + 1
   /\ UNCHANGED <<ended, horizon, paused, finished>>
@@ -146,6 +150,16 @@ Finish(i, o) ==
      /\ finished' = Append(finished, [firing |-> f, token |-> t, outcome |-> o])
      /\ position' = position + 1
      /\ UNCHANGED <<ended, known, horizon, paused, claims>>
+
+\* Whoever claimed a firing once gives its run back without an outcome.
+Abandon(i) ==
+  LET f == claims[i].firing
+  IN /\ f \in known
+     /\ GivesBack(runs[f], claims[i].token)
+     /\ runs' = With(f, [runs[f] EXCEPT !.state = "abandoned"])
+     /\ claims' = [claims EXCEPT ![i].back = TRUE]
+     /\ position' = position + 1
+     /\ UNCHANGED <<ended, known, horizon, paused, finished>>
 
 \* A session is expired, or closed.
 End(s) ==
@@ -182,6 +196,7 @@ Turn ==
 Next == \/ \E s \in Session : \/ \E f \in Firing : Claim(s, f)
                               \/ End(s)
         \/ \E i \in 1 .. Len(claims), o \in Outcome : Finish(i, o)
+        \/ \E i \in 1 .. Len(claims) : Abandon(i)
         \/ \E f \in Firing : Forget(f)
         \/ \E f \in Firing \cup {0} : GiveUp(f)
         \/ Turn
@@ -190,8 +205,9 @@ Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 
-\* A claim is live while its session lives and it has no outcome.
+\* A claim is live while its session lives, it is not given back, and it has no outcome.
 Live(c) == /\ c.session \notin ended
+           /\ ~c.back
            /\ ~ \E i \in 1 .. Len(finished) :
                   finished[i].firing = c.firing /\ finished[i].token = c.token
 
@@ -235,7 +251,7 @@ NO_OVERLAP ==
        claims'[j].session \in Alone /\ claims[i].firing # claims'[j].firing => ~Live(claims[i])]_vars
 
 \* Nothing is claimed while the job is paused.
-NOTHING_WHILE_PAUSED == [][paused => claims' = claims]_vars
+NOTHING_WHILE_PAUSED == [][paused => Len(claims') = Len(claims)]_vars
 
 \* A session that has ended runs nothing.
 NOTHING_AFTER_THE_END == \A f \in known : runs[f].state = "claimed" => runs[f].session \notin ended

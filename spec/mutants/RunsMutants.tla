@@ -30,7 +30,8 @@ AsOftenAsItTakes(r) == TRUE
 \* A firing keeps the token of its first claim.
 TokenOfTheFirst(f, s) == IF f \in known THEN runs[f].token ELSE s
 
-\* The outcome of anybody who ever claimed the firing is taken while it is claimed.
+\* The outcome of anybody who ever claimed the firing is taken while it is claimed; or
+\* anybody who ever claimed it may give it back.
 AnyToken(r, t) == r.state = "claimed"
 
 \* The outcome of a runner is taken after its session has ended.

@@ -31,6 +31,7 @@ class LawsTest {
             "NOTHING_WHILE_PAUSED",
             "NOTHING_AFTER_THE_END");
     private static final List<String> NAMES = List.of("ONE_VALUE", "REFUSED_FOR_CAUSE");
+    private static final List<String> FIRING_ROWS = List.of("ONE_COMMIT", "SUCCESS_IS_COMMITTED");
     private static final List<String> CLOCKS = List.of(
             "CLOCK_CONDITION",
             "EXACT",
@@ -62,6 +63,7 @@ class LawsTest {
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
                         laws("Names", "MCNames", NAMES),
+                        laws("FiringRows", "MCFiringRows", FIRING_ROWS),
                         laws("CausalClocks", "MCStamps", CLOCKS),
                         laws("CausalClocks", "MCRetire", CLOCKS),
                         laws("CausalClocks", "MCTopics", CLOCKS),

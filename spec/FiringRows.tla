@@ -1,0 +1,101 @@
+----------------------------- MODULE FiringRows -----------------------------
+(***************************************************************************)
+(* A firing commits once: the runs of Runs, whose work is one fenced       *)
+(* transaction in the application's database.                              *)
+(*                                                                         *)
+(* A runner may halt between its commit and its report, and then the run   *)
+(* is abandoned although its work is done. So the transaction also writes  *)
+(* a row for its firing. Each attempt first raises the guard row to its    *)
+(* token, so that no earlier attempt can commit any more, and then looks   *)
+(* for the row. If that is there, it reports success without working.      *)
+(*                                                                         *)
+(* The row is deleted when the cluster has taken an outcome, since then    *)
+(* the firing is not claimed again. Each firing has its own row: an        *)
+(* abandoned firing may be repeated after a newer one has committed.       *)
+(*                                                                         *)
+(* A runner may pause or halt between any two of its steps, and takes no   *)
+(* notice of the end of its session.                                       *)
+(***************************************************************************)
+EXTENDS Runs
+
+VARIABLES guard,    \* the token in the guard row
+          rows,     \* the firings that have a row
+          step,     \* step[i]: what the runner of claims[i] has done last
+          committed \* the claims whose transactions have committed
+
+database == <<guard, rows, step, committed>>
+
+-----------------------------------------------------------------------------
+\* Definitions the actions rest on. A mutant replaces one of them.
+
+\* An attempt looks for the row when it has raised the guard row.
+MayLook(i) == step[i] = "raised"
+
+\* An attempt finds its work done if its own firing has a row.
+IsDone(f) == f \in rows
+
+\* A row is deleted when the cluster has taken the outcome of this claim.
+MayDelete(i) == \E k \in 1 .. Len(finished) : finished[k].token = claims[i].token
+
+\* The guard row lets a transaction commit if it has no larger token.
+Passes(i) == claims[i].token >= guard
+
+-----------------------------------------------------------------------------
+
+RowsInit == Init /\ guard = 0 /\ rows = {} /\ step = << >> /\ committed = {}
+
+Reach(i, next) == step' = [step EXCEPT ![i] = next]
+
+\* A runner stores its token, in a transaction of its own.
+Raise(i) ==
+  /\ step[i] = "claimed"
+  /\ Passes(i)
+  /\ guard' = Max(guard, claims[i].token)
+  /\ Reach(i, "raised")
+  /\ UNCHANGED <<vars, rows, committed>>
+
+\* Its transaction begins, and looks for the row.
+Look(i) ==
+  /\ MayLook(i)
+  /\ Reach(i, IF IsDone(claims[i].firing) THEN "done" ELSE "working")
+  /\ UNCHANGED <<vars, guard, rows, committed>>
+
+\* Its transaction checks the guard row, writes the row, and commits: all or nothing.
+Commit(i) ==
+  /\ step[i] = "working"
+  /\ Passes(i)
+  /\ guard' = Max(guard, claims[i].token)
+  /\ rows' = rows \cup {claims[i].firing}
+  /\ committed' = committed \cup {i}
+  /\ Reach(i, "done")
+  /\ UNCHANGED vars
+
+\* It reports success.
+Report(i) == step[i] = "done" /\ Finish(i, "succeeded") /\ UNCHANGED database
+
+\* It deletes the row.
+Delete(i) ==
+  /\ step[i] = "done"
+  /\ MayDelete(i)
+  /\ rows' = rows \ {claims[i].firing}
+  /\ UNCHANGED <<vars, guard, step, committed>>
+
+RowsNext ==
+  \/ \E s \in Session :
+       \/ \E f \in Firing : /\ Claim(s, f)
+                            /\ step' = Append(step, "claimed")
+                            /\ UNCHANGED <<guard, rows, committed>>
+       \/ End(s) /\ UNCHANGED database
+  \/ \E i \in 1 .. Len(claims) : Raise(i) \/ Look(i) \/ Commit(i) \/ Report(i) \/ Delete(i)
+
+RowsSpec == RowsInit /\ [][RowsNext]_<<vars, database>>
+
+-----------------------------------------------------------------------------
+
+\* At most one transaction commits for a firing.
+ONE_COMMIT == \A i, j \in committed : claims[i].firing = claims[j].firing => i = j
+
+\* A firing that has succeeded has committed.
+SUCCESS_IS_COMMITTED ==
+  \A k \in 1 .. Len(finished) : \E i \in committed : claims[i].firing = finished[k].firing
+=============================================================================
