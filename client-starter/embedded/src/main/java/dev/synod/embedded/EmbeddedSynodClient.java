@@ -15,9 +15,11 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
@@ -220,7 +222,18 @@ public final class EmbeddedSynodClient implements SynodClient {
         call(context -> elections.transfer(election, request, "anonymous", context));
     }
 
+    @Override
+    public Vacancy vacancy(String election) {
+        return read(context -> elections.vacancy(election, context));
+    }
+
     // ---- runs
+
+    @Override
+    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
+        return read(context -> runs.repeatable(
+                job, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
+    }
 
     @Override
     public Run claim(String job, Instant firing, ClaimRequest request) {

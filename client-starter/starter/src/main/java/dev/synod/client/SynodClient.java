@@ -10,8 +10,10 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
@@ -64,12 +66,18 @@ public interface SynodClient {
 
     void transferLead(String election, String to);
 
+    /** Since when the leader before the current one may have been dead. */
+    Vacancy vacancy(String election);
+
     Run claim(String job, Instant firing, ClaimRequest request);
 
     Run finish(String job, Instant firing, OutcomeRequest request);
 
     /** Empty if nobody has claimed the run, or if Synod has forgotten it. */
     Optional<Run> run(String job, Instant firing);
+
+    /** A job's repeatable runs, once it has one and has changed after {@code position}, or after {@code wait}. */
+    RepeatableRuns repeatableRuns(String job, long position, Duration wait);
 
     /** Publishes all events or none. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);

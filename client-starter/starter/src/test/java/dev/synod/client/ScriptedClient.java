@@ -12,8 +12,10 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
@@ -247,6 +249,16 @@ class ScriptedClient implements SynodClient {
     public Run finish(String job, Instant firing, OutcomeRequest request) {
         asked.add("finish " + request.outcome().orElseThrow());
         return next(runs);
+    }
+
+    @Override
+    public Vacancy vacancy(String election) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -370,6 +370,9 @@ public sealed interface Command {
         }
     }
 
+    /** Ends a claim without an outcome, as the end of its session would. A repeated request returns the same run. */
+    record AbandonRun(JobName job, Instant firing, FencingToken token) implements Command, OfJob {}
+
     /**
      * Adds the sender's causal context to a command. The context is merged into the clock of the session that the
      * command names or opens, even if the command itself is refused.
@@ -443,6 +446,7 @@ public sealed interface Command {
             case WithSession opening -> true;
             case LeaveMany leave -> false;
             case FinishRun finish -> true;
+            case AbandonRun abandon -> true;
             case ExpireSession expire -> false;
             case LeaveQueue leave -> false;
             case BreakLock breaking -> false;

@@ -29,6 +29,9 @@ public record RunView(
         Position claimed,
         Instant claimedAt) {
 
+    /** The firing of a task that runs once for all time. The state never forgets that such a run has succeeded. */
+    public static final Instant ONCE = Instant.ofEpochMilli(0);
+
     /** Returns the fencing token that the runner sends along with its writes. */
     public FencingToken token() {
         return FencingToken.grantedAt(claimed);
@@ -56,7 +59,7 @@ public record RunView(
         record Finished(Verdict verdict, Optional<String> detail, Position position, Instant at) implements State {}
 
         /**
-         * Its session ended before the run did. It can be claimed again while attempts are left.
+         * Its session ended before the run did, or gave it up. It can be claimed again while attempts are left.
          *
          * @param at wall-clock time of that decree; for people to read
          */

@@ -5,6 +5,7 @@ import dev.synod.api.CandidateRequest;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.Vacancy;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.Outcome;
@@ -16,6 +17,7 @@ import dev.synod.node.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.RequestWaiter.Waited;
+import dev.synod.service.explanation.ElectionFacts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -157,6 +159,13 @@ public final class ElectionService {
 
     private static Result<Election> result(ElectionView election, Position position) {
         return new Result.Ok<>(ApiMapper.election(election), position);
+    }
+
+    /** Returns since when nobody may have done a leader's work, before the current leader got the lead. */
+    public Result<Vacancy> vacancy(String election, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("election", election, ElectionName::new);
+        return node.show(fields, request, state -> ElectionFacts.vacancy(state, name.orElseThrow()), found -> found);
     }
 
     // ---- streams

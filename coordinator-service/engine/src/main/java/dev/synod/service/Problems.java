@@ -181,6 +181,14 @@ public final class Problems {
                 Map.of("run", run.map(ApiMapper::run)));
     }
 
+    /** The refusal of a claim for a task that runs once, if its job was deleted after its success. */
+    static Problem hasRunOnce() {
+        return Problem.of(
+                ProblemType.ALREADY_CLAIMED,
+                "The run of this firing has succeeded, and is no longer stored.",
+                Map.of("run", Optional.empty(), "succeeded", true));
+    }
+
     /** Words the refusal of a claim as that of a deletion, and keeps its run. */
     static Problem jobRuns(Problem claimed) {
         return Problem.of(

@@ -6,6 +6,7 @@ import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.coordination.Command;
@@ -16,8 +17,11 @@ import dev.synod.coordination.RunView.Verdict;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.node.Answer;
+import dev.synod.node.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
+import dev.synod.service.RequestValidation.DurationLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,6 +38,10 @@ public final class RunService {
     private static final int LONGEST_REASON = 256;
     private static final int MOST_ATTEMPTS = 1_000;
     private static final int NORMAL_ATTEMPTS = 3;
+    private static final int MOST_REPEATABLE = 100;
+
+    /** Each change of a run, and the end of each pause, is an event in this topic. */
+    private static final WatchKey RUNS = new WatchKey.OfTopic(new TopicName("synod.runs"));
 
     /** A firing is in the future if it is so far ahead of this node's clock. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -141,8 +149,21 @@ public final class RunService {
                 runner,
                 attempts.orElseThrow(),
                 body.overlap().orElse(true) ? Command.Overlap.ALLOWED : Command.Overlap.REFUSED);
-        return refusalOfFuture(claim, request)
+        var result = refusalOfFuture(claim, request)
                 .orElseGet(() -> node.command(SessionChoice.opening(open, claim), RunService::found, request));
+        return claim.firing().equals(RunView.ONCE) ? withSuccessOfDeleted(claim.job(), result, request) : result;
+    }
+
+    /** A deleted job has no run that could tell the client whether its task is done. */
+    private Result<Run> withSuccessOfDeleted(JobName job, Result<Run> result, RequestContext request) {
+        if (!(result instanceof Result.Failed<Run>(var problem, var position, var known))
+                || !problem.type().equals(ProblemType.ALREADY_CLAIMED.urn())) {
+            return result;
+        }
+        return node.result(
+                node.read(Consistency.LOCAL, state -> state.hasRunOnce(job), request),
+                request,
+                (hasRun, at) -> hasRun ? new Result.Failed<>(Problems.hasRunOnce(), position, known) : result);
     }
 
     /**
@@ -168,24 +189,22 @@ public final class RunService {
         return Optional.of(node.result(isTooMany, request, (yes, at) -> new Result.Failed<>(Problems.of(refusal), at)));
     }
 
-    /** Records how a run ended. A finished run cannot be claimed again. */
+    /** Records how a run ended. It cannot be claimed again, unless it is abandoned. */
     public Result<Run> finish(String job, String firing, OutcomeRequest body, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("job", job, JobName::new);
         var due = fields.read("firing", firing, RequestValidation::instant);
         var token = fields.requiredToken(body.fencingToken().map(String::valueOf));
-        var verdict = fields.readRequired("outcome", body.outcome(), RunService::verdict);
+        var verdict = body.outcome().equals(Optional.of("abandoned"))
+                ? Optional.<Verdict>empty()
+                : fields.readRequired("outcome", body.outcome(), RunService::verdict);
         body.detail().ifPresent(detail -> fields.text("detail", detail, LONGEST_DETAIL));
         fields.check();
-        return node.command(
-                new Command.FinishRun(
-                        name.orElseThrow(),
-                        due.orElseThrow(),
-                        token.orElseThrow(),
-                        verdict.orElseThrow(),
-                        body.detail()),
-                RunService::found,
-                request);
+        var command = verdict.isEmpty()
+                ? new Command.AbandonRun(name.orElseThrow(), due.orElseThrow(), token.orElseThrow())
+                : new Command.FinishRun(
+                        name.orElseThrow(), due.orElseThrow(), token.orElseThrow(), verdict.get(), body.detail());
+        return node.command(command, RunService::found, request);
     }
 
     private static Optional<Run> found(Outcome outcome) {
@@ -197,7 +216,7 @@ public final class RunService {
             case "succeeded" -> Verdict.SUCCEEDED;
             case "failed" -> Verdict.FAILED;
             case "skipped" -> Verdict.SKIPPED;
-            default -> throw new IllegalArgumentException("must be succeeded, failed or skipped");
+            default -> throw new IllegalArgumentException("must be succeeded, failed, skipped or abandoned");
         };
     }
 
@@ -229,6 +248,48 @@ public final class RunService {
                 request,
                 state -> state.runs(name.orElseThrow(), earlier, most + 1),
                 found -> page(found, most));
+    }
+
+    /**
+     * Lists the abandoned runs of a job that can be claimed again.
+     *
+     * @param afterPosition with {@code wait}: waits until there is such a run and the job has changed after this
+     */
+    public Result<RepeatableRuns> repeatable(
+            String job, Optional<String> afterPosition, Optional<String> wait, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("job", job, JobName::new);
+        var after = fields.number("afterPosition", afterPosition, 0).map(Position::new).orElse(Position.ZERO);
+        var waitAtMost = fields.duration("wait", wait, DurationLimits.WAIT);
+        var consistency = request.consistency(fields);
+        fields.check();
+        if (!waitAtMost.isZero() && !awaitRepeatable(name.orElseThrow(), after, waitAtMost, request)) {
+            return node.overloaded();
+        }
+        return node.show(
+                consistency,
+                state -> new RepeatableRuns(
+                        new MappedList<>(state.repeatableRuns(name.orElseThrow(), MOST_REPEATABLE), ApiMapper::run),
+                        state.jobChanged(name.orElseThrow()).number()),
+                Result.Ok::new,
+                request);
+    }
+
+    /** Returns false at once if too many requests wait. */
+    private boolean awaitRepeatable(JobName job, Position after, Duration wait, RequestContext request) {
+        if (!request.waiter().enter()) {
+            return false;
+        }
+        try {
+            request.waiter().await(node.await(
+                    RUNS,
+                    state -> Optional.of(state.jobChanged(job))
+                            .filter(changed -> changed.isAfter(after) && !state.repeatableRuns(job, 1).isEmpty()),
+                    request.waiter().limit(wait)));
+            return true;
+        } finally {
+            request.waiter().leave();
+        }
     }
 
     private static RunPage page(List<RunView> found, int limit) {

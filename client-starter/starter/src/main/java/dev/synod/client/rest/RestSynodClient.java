@@ -12,9 +12,11 @@ import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
@@ -177,6 +179,17 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     public void transferLead(String election, String to) {
         var body = new TransferLeadRequest(Optional.of(to), Optional.empty());
         post("/v1/elections/{election}/transfer", body, Optional.empty(), election);
+    }
+
+    @Override
+    public Vacancy vacancy(String election) {
+        return json.read(get("/v1/elections/{election}/vacancy", election), Vacancy.class);
+    }
+
+    @Override
+    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
+        var path = "/v1/jobs/{job}/repeatable-runs?afterPosition={position}&wait={wait}";
+        return json.read(poll(path, wait, job, position), RepeatableRuns.class);
     }
 
     @Override

@@ -16,6 +16,7 @@ import static dev.synod.coordination.codec.Parts.verdict;
 import static dev.synod.coordination.codec.Parts.waiting;
 
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Command.AbandonRun;
 import dev.synod.coordination.Command.Acquire;
 import dev.synod.coordination.Command.AcquireMany;
 import dev.synod.coordination.Command.ArchiveReached;
@@ -107,6 +108,7 @@ public final class CommandCodec {
     private static final int WITH_SESSION = 31;
     private static final int BREAK_LOCK_WITH_TOKEN = 32;
     private static final int USE_NAMES = 40;
+    private static final int ABANDON_RUN = 50;
 
     private static final int IN_SESSION = 1;
     private static final int OWN_SESSION = 2;
@@ -146,11 +148,9 @@ public final class CommandCodec {
                         .optional(token, (writer, present) -> writer.number(present.number()));
             case LeaveMany(var hold, var attempt) -> out.tag(LEAVE_MANY).text(hold.text()).bits(attempt.number());
             case ClaimRun claim -> write(claim, out);
-            case FinishRun(var job, var firing, var token, var verdict, var detail) -> {
-                out.tag(FINISH_RUN).text(job.text()).instant(firing).number(token.number());
-                Parts.write(verdict, out);
-                out.optional(detail, Writer::text);
-            }
+            case AbandonRun(var job, var firing, var token) ->
+                out.tag(ABANDON_RUN).text(job.text()).instant(firing).number(token.number());
+            case FinishRun finish -> write(finish, out);
             case UseNames use -> NameUseCodec.write(use, out.tag(USE_NAMES));
             case Publish publish -> write(publish, out);
             case PutCursor(var topic, var consumer, var sequence, var rewind) ->
@@ -219,6 +219,7 @@ public final class CommandCodec {
             case LEAVE_MANY -> new LeaveMany(hold(in), attempt(in));
             case CLAIM_RUN ->
                 new ClaimRun(job(in), in.instant(), session(in), in.text(), in.count(), overlap(in));
+            case ABANDON_RUN -> new AbandonRun(job(in), in.instant(), new FencingToken(in.number()));
             case FINISH_RUN ->
                 new FinishRun(
                         job(in),
@@ -287,6 +288,12 @@ public final class CommandCodec {
             case 1 -> Overlap.ALLOWED;
             default -> throw Reader.malformed("overlap must be 0 or 1, not " + kind);
         };
+    }
+
+    private static void write(FinishRun finish, Writer out) {
+        out.tag(FINISH_RUN).text(finish.job().text()).instant(finish.firing()).number(finish.token().number());
+        Parts.write(finish.verdict(), out);
+        out.optional(finish.detail(), Writer::text);
     }
 
     private static void write(Publish publish, Writer out) {

@@ -18,6 +18,7 @@ import java.util.function.Function;
  *
  * <p>If there are too many names, or memory is short, the one with the lowest mark is forgotten. Its mark then holds
  * for all names that are not stored. A single very high mark therefore affects no other name.
+ * A caller may spare the names up to some mark.
  *
  * <p>Spec: {@code Runs.tla}, {@code GiveUp}.
  *
@@ -47,20 +48,48 @@ public final class FormerNames<M extends Comparable<M>> {
 
     /** Stores the mark of a topic or job that is deleted. */
     public void remember(String name, M mark) {
+        remember(name, mark, Optional.empty());
+    }
+
+    /** The same, but a name whose mark is not above {@code spared} is forgotten only if all names have such a mark. */
+    public void remember(String name, M mark, Optional<M> spared) {
         take(name);
         put(name, mark);
         if (marks.size() > remembered) {
-            forget(lowestFirst.first());
+            forget(lowestAbove(spared).orElseGet(lowestFirst::first));
         }
     }
 
     /** Forgets the name with the lowest mark, unless that is above {@code highest}. Returns whether it did. */
     public boolean forgetLowest(M highest) {
-        boolean may = !lowestFirst.isEmpty() && lowestFirst.first().mark().compareTo(highest) <= 0;
-        if (may) {
-            forget(lowestFirst.first());
-        }
-        return may;
+        return forgetLowest(Optional.empty(), highest);
+    }
+
+    /** The same among the names whose marks are above {@code spared}. */
+    public boolean forgetLowest(Optional<M> spared, M highest) {
+        var lowest = lowestAbove(spared).filter(former -> former.mark().compareTo(highest) <= 0);
+        lowest.ifPresent(this::forget);
+        return lowest.isPresent();
+    }
+
+    private Optional<Former<M>> lowestAbove(Optional<M> spared) {
+        var above = spared.map(mark -> lowestFirst.tailSet(lastWith(mark), false)).orElse(lowestFirst);
+        return above.isEmpty() ? Optional.empty() : Optional.of(above.first());
+    }
+
+    /** Sorts after all names with this mark. */
+    private Former<M> lastWith(M mark) {
+        return new Former<>(mark, String.valueOf(Character.MAX_VALUE));
+    }
+
+    /** Returns whether at least so many stored names have a mark that is not above this one. */
+    public boolean hasUpTo(M mark, int count) {
+        return marks.size() >= count && lowestFirst.headSet(lastWith(mark)).size() >= count;
+    }
+
+    /** Returns whether this name itself is stored with this mark. */
+    public boolean has(String name, M mark) {
+        return mark.equals(marks.get(name));
     }
 
     private void forget(Former<M> lowest) {

@@ -366,6 +366,21 @@ public final class CoordinationState {
         return runs.find(job, firing);
     }
 
+    /** Returns the runs of a job that can be claimed again, newest firing first; none while the job is paused. */
+    public List<RunView> repeatableRuns(JobName job, int limit) {
+        return runs.repeatable(job, limit);
+    }
+
+    /** Returns where a run of the job was last claimed, finished or abandoned; zero if none is stored. */
+    public Position jobChanged(JobName job) {
+        return runs.find(job).map(JobEntry::changed).orElse(Position.ZERO);
+    }
+
+    /** Returns whether this is the name of a deleted job whose only run, for {@link RunView#ONCE}, has succeeded. */
+    public boolean hasRunOnce(JobName job) {
+        return runs.former().has(job.text(), RunView.ONCE);
+    }
+
     public boolean mayHaveForgottenRun(JobName job, Instant firing) {
         return runs.mayHaveForgotten(job, firing);
     }

@@ -27,6 +27,9 @@ final class JobEntry {
     /** How many runs are claimed. */
     private int claimed;
 
+    /** How many runs can be claimed again. */
+    private int repeatable;
+
     /** Where a run was last claimed, finished or abandoned. */
     private Position changed = Position.ZERO;
 
@@ -66,12 +69,24 @@ final class JobEntry {
     void put(RunView run) {
         RunView before = runs.put(run.firing(), run);
         claimed += (isClaimed(run) ? 1 : 0) - (before != null && isClaimed(before) ? 1 : 0);
+        repeatable += (isRepeatable(run) ? 1 : 0) - (before != null && isRepeatable(before) ? 1 : 0);
         Position last = lastChange(run);
         changed = last.isAfter(changed) ? last : changed;
     }
 
     private static boolean isClaimed(RunView run) {
         return run.state() instanceof RunView.State.Claimed;
+    }
+
+    private static boolean isRepeatable(RunView run) {
+        return run.state() instanceof RunView.State.Abandoned && run.attempt() < run.maxAttempts();
+    }
+
+    /** Returns the abandoned runs that have attempts left, newest first. */
+    List<RunView> repeatable(int limit) {
+        return repeatable == 0
+                ? List.of()
+                : runs.descendingMap().values().stream().filter(JobEntry::isRepeatable).limit(limit).toList();
     }
 
     /** Returns where the run was claimed, or where it ended. */
@@ -116,6 +131,7 @@ final class JobEntry {
         for (RunView run : runs.values()) {
             if (!isClaimed(run)) {
                 runs.remove(run.firing());
+                repeatable -= isRepeatable(run) ? 1 : 0;
                 forgottenThrough = Optional.of(forgottenThrough
                         .filter(before -> before.isAfter(run.firing()))
                         .orElse(run.firing()));

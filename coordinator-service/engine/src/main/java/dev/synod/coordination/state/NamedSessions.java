@@ -33,7 +33,8 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             case Command.UseNames use -> sessions.find(use.session());
             case Command.WithSession opening -> Optional.empty(); // apply() finds it
             case Command.LeaveMany leave -> Optional.empty();
-            case Command.FinishRun finish -> runs.sessionOf(finish);
+            case Command.FinishRun finish -> runs.sessionOf(finish.job(), finish.firing(), finish.token());
+            case Command.AbandonRun abandon -> runs.sessionOf(abandon.job(), abandon.firing(), abandon.token());
             case Command.OpenSession open -> Optional.empty();
             case Command.ExpireSession expire -> Optional.empty();
             case Command.LeaveQueue leave -> Optional.empty();

@@ -43,7 +43,7 @@ record Remnants(StateMeter meter, LockTable locks, ElectionTable elections, RunT
         return Stream.of(
                         new Kind(elections.idle().size(), elections::forgetOldestIdle),
                         new Kind(topics.former().count(), () -> topics.former().forgetLowest(Long.MAX_VALUE)),
-                        new Kind(runs.former().count(), () -> runs.former().forgetLowest(now)),
+                        new Kind(runs.former().count(), () -> runs.forgetFormer(now)),
                         new Kind(elections.left().count(), elections.left()::forgetOldest),
                         new Kind(locks.left().count(), locks.left()::forgetOldest))
                 .sorted(Comparator.comparingInt(Kind::count).reversed())

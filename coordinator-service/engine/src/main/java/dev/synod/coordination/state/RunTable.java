@@ -1,6 +1,7 @@
 package dev.synod.coordination.state;
 
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Command.AbandonRun;
 import dev.synod.coordination.Command.ClaimRun;
 import dev.synod.coordination.Command.DeleteJob;
 import dev.synod.coordination.Command.FinishRun;
@@ -11,12 +12,14 @@ import dev.synod.coordination.Counting;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PauseView;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.FormerNames;
+import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
@@ -39,6 +42,9 @@ import java.util.function.Supplier;
  * newer than the newest forgotten one is refused, even if that firing never ran: a run may be skipped, but never runs
  * twice.
  *
+ * <p>Forgetting the name of a task that runs once would refuse all such tasks for good, since they have one firing. So
+ * from level 12 on these names stay, and new ones are refused when there are too many.
+ *
  * <p>Spec: {@code Runs.tla}.
  */
 final class RunTable {
@@ -48,6 +54,9 @@ final class RunTable {
      * old one.
      */
     private static final int SHARES_OF_RUNS = 8;
+
+    /** How many deleted jobs may be remembered for a task that runs once. Nothing frees their memory, about 3 MB. */
+    static final int MOST_ONCE = 10_000;
 
     private final Quotas quotas;
     private final SessionTable sessions;
@@ -99,10 +108,18 @@ final class RunTable {
         return find(job).map(entry -> entry.before(firing, limit)).orElseGet(List::of);
     }
 
+    List<RunView> repeatable(JobName job, int limit) {
+        return find(job)
+                .filter(entry -> pauses.find(job).isEmpty())
+                .map(entry -> entry.repeatable(limit))
+                .orElseGet(List::of);
+    }
+
     Supplier<Outcome> apply(Command.OfJob command, Transition transition) {
         return switch (command) {
             case ClaimRun claim -> claim(claim, transition);
             case FinishRun finish -> finish(finish, transition);
+            case AbandonRun abandon -> of(abandon(abandon, transition));
             case DeleteJob delete -> delete(delete);
             case PauseJob pause -> of(pauses.pause(pause, transition));
             case ResumeJob resume -> of(pauses.resume(resume, transition));
@@ -221,6 +238,10 @@ final class RunTable {
 
     /** Finds a place for a new job, and notes its creator. Returns the refusal if there is no place. */
     private Optional<Outcome> admit(ClaimRun asked, Instant now) {
+        if (spared().filter(once -> once.equals(asked.firing()) && former.hasUpTo(once, MOST_ONCE)).isPresent()) {
+            return Optional.of(new Outcome.QuotaReached("limit reached: " + MOST_ONCE + " tasks that run once, whose"
+                    + " names the cluster keeps for good. Record in your own database whether this one has run."));
+        }
         Optional<String> caller = sessions.find(asked.session()).flatMap(SessionEntry::caller);
         var refusal = new JobPlaces(quotas.runs().jobs(), jobs.values(), creators, now).makeRoom(caller, this::delete);
         if (refusal.isEmpty()) {
@@ -235,7 +256,27 @@ final class RunTable {
         sessions.meter().work(job.size());
         sessions.meter().shrink(EntrySizes.job(job.name()));
         grow(-job.all().stream().mapToLong(this::size).sum());
-        former.remember(job.name().text(), job.newestFiring());
+        former.remember(job.name().text(), mark(job), spared());
+    }
+
+    /** Only a task that has succeeded leaves the mark {@link RunView#ONCE}, so that this mark tells of its success. */
+    private Instant mark(JobEntry job) {
+        Instant newest = job.newestFiring();
+        boolean hasSucceeded = job.find(newest)
+                .filter(run -> run.state() instanceof RunView.State.Finished finished
+                        && finished.verdict() == RunView.Verdict.SUCCEEDED)
+                .isPresent();
+        return spared().filter(newest::equals).isPresent() && !hasSucceeded ? newest.plusNanos(1) : newest;
+    }
+
+    /** Returns the mark up to which deleted jobs are never forgotten. */
+    private Optional<Instant> spared() {
+        return sessions.meter().rules() == Rules.LEVEL_11 ? Optional.empty() : Optional.of(RunView.ONCE);
+    }
+
+    /** Forgets a deleted job whose newest firing is not after {@code now}. Returns whether there was one. */
+    boolean forgetFormer(Instant now) {
+        return former.forgetLowest(spared(), now);
     }
 
     private JobEntry put(JobEntry job) {
@@ -272,7 +313,7 @@ final class RunTable {
     }
 
     Supplier<Outcome> finish(FinishRun asked, Transition transition) {
-        sessionOf(asked).ifPresent(transition::concern);
+        sessionOf(asked.job(), asked.firing(), asked.token()).ifPresent(transition::concern);
         Outcome outcome = find(asked.job(), asked.firing())
                 .map(run -> finish(asked, run, transition))
                 .orElseGet(Outcome.NoSuchRun::new);
@@ -302,10 +343,34 @@ final class RunTable {
         };
     }
 
-    /** Returns the session of the run, if the run is in progress and the token is current. */
-    Optional<SessionEntry> sessionOf(FinishRun asked) {
+    private Outcome abandon(AbandonRun asked, Transition transition) {
+        sessionOf(asked.job(), asked.firing(), asked.token()).ifPresent(transition::concern);
         return find(asked.job(), asked.firing())
-                .filter(run -> run.state() instanceof RunView.State.Claimed && run.token().equals(asked.token()))
+                .map(run -> abandon(asked.token(), run, transition))
+                .orElseGet(Outcome.NoSuchRun::new);
+    }
+
+    private Outcome abandon(FencingToken token, RunView run, Transition transition) {
+        boolean stale = !token.equals(run.token());
+        return switch (run.state()) {
+            case RunView.State.Abandoned abandoned ->
+                stale ? new Outcome.StaleToken(Optional.empty()) : new Outcome.RunFound(run);
+            case RunView.State.Finished finished ->
+                stale ? new Outcome.StaleToken(Optional.of(run.token())) : new Outcome.AlreadyClaimed(Optional.of(run));
+            case RunView.State.Claimed claim when stale -> new Outcome.StaleToken(Optional.of(run.token()));
+            case RunView.State.Claimed claim -> {
+                unclaim(run);
+                RunView abandoned = put(run, new RunView.State.Abandoned(transition.position(), transition.at()));
+                tell("run.abandoned", abandoned, transition);
+                yield new Outcome.RunFound(abandoned);
+            }
+        };
+    }
+
+    /** Returns the session of the run, if the run is in progress and the token is current. */
+    Optional<SessionEntry> sessionOf(JobName job, Instant firing, FencingToken token) {
+        return find(job, firing)
+                .filter(run -> run.state() instanceof RunView.State.Claimed && run.token().equals(token))
                 .flatMap(run -> sessions.find(run.session()));
     }
 

@@ -126,7 +126,7 @@ public final class ApplicationProblems {
             case RunView.State.Abandoned abandoned -> Optional.of(job(
                     job.name().text(),
                     "job-abandoned",
-                    which + "has no result: " + run.runner() + " lost its session before it reported one.",
+                    which + "has no result: " + run.runner() + " lost its session or gave up before reporting one.",
                     "Find out why: synod why job " + job.name()));
             case RunView.State.Finished finished -> Optional.empty();
             case RunView.State.Claimed claimed -> Optional.empty();

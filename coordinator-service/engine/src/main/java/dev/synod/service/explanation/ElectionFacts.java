@@ -1,5 +1,6 @@
 package dev.synod.service.explanation;
 
+import dev.synod.api.Vacancy;
 import dev.synod.coordination.CandidateView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
@@ -10,6 +11,7 @@ import dev.synod.coordination.state.CoordinationState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What the replicated state knows of an election.
@@ -44,5 +46,19 @@ public record ElectionFacts(ElectionView election, List<StampedEvent> change, Li
         election.candidates().forEach(present -> gone.remove(present.candidate()));
         return new ElectionFacts(
                 election, ClusterNews.at(state, election.position()), List.copyOf(gone.values()));
+    }
+
+    /** Reads from the decree that changed the leader last whether it ended an expired leader. Runs on the event loop. */
+    public static Vacancy vacancy(CoordinationState state, ElectionName name) {
+        var changed = state.election(name).position();
+        var decree = ClusterNews.at(state, changed);
+        // A decree that expires a session changes only the leaders of the elections that this session has led.
+        var since = decree.stream()
+                .filter(event -> event.type().equals("session.expired"))
+                .flatMap(event -> ClusterNews.change(event) instanceof EventContent.OfSession(var session)
+                        ? Stream.of(event.publishedAt().minus(session.ttl()))
+                        : Stream.empty())
+                .findFirst();
+        return new Vacancy(changed.number(), since);
     }
 }

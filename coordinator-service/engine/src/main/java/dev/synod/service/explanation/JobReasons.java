@@ -104,7 +104,7 @@ public final class JobReasons {
     }
 
     private String abandoned(RunView run, Instant at, String due) {
-        var lost = due + " has no result: " + run.runner() + " lost its session at " + viewer.at(at)
+        var lost = due + " has no result: " + run.runner() + " lost its session or gave up at " + viewer.at(at)
                 + " before it reported one.";
         if (run.attempt() < run.maxAttempts()) {
             add(

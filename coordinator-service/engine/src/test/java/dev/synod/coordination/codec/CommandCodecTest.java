@@ -227,6 +227,9 @@ class CommandCodecTest {
                         new Command.UseNames(SESSION, List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "hot"))),
                         "01 28 09 62696c6c696e672d30 9208 01 03 04 62696c6c 03 686f74"),
                 new Golden(new Command.PauseJob(BILL, "hot", "anna"), "01 1d 04 62696c6c 03 686f74 04 616e6e61"),
+                new Golden(
+                        new Command.AbandonRun(BILL, Instant.EPOCH, new FencingToken(1)),
+                        "01 32 04 62696c6c 0000000000000000 00 01"),
                 new Golden(new Command.ResumeJob(BILL, "anna"), "01 1e 04 62696c6c 04 616e6e61"),
                 new Golden(
                         new Command.FinishRun(

@@ -39,6 +39,7 @@ final class NaiveRuns {
         return switch (command) {
             case ClaimRun claim -> claim(claim);
             case FinishRun finish -> finish(finish);
+            case Command.AbandonRun abandon -> abandon(abandon);
             case DeleteJob delete -> delete(delete);
             case Command.PauseJob(var job, var reason, var by) -> {
                 PauseView before = pauses.get(job);
@@ -219,6 +220,22 @@ final class NaiveRuns {
         }
         return new Outcome.RunFound(
                 replace(run, new RunView.State.Finished(asked.verdict(), asked.detail(), all.now, all.wall)));
+    }
+
+    private Outcome abandon(Command.AbandonRun asked) {
+        Optional<RunView> before = run(asked.job(), asked.firing());
+        if (before.isEmpty()) {
+            return new Outcome.NoSuchRun();
+        }
+        RunView run = before.get();
+        boolean abandoned = run.state() instanceof RunView.State.Abandoned;
+        if (!run.token().equals(asked.token())) {
+            return new Outcome.StaleToken(abandoned ? Optional.empty() : Optional.of(run.token()));
+        }
+        if (run.state() instanceof RunView.State.Finished) {
+            return new Outcome.AlreadyClaimed(before);
+        }
+        return new Outcome.RunFound(abandoned ? run : replace(run, new RunView.State.Abandoned(all.now, all.wall)));
     }
 
     private RunView replace(RunView run, RunView.State state) {

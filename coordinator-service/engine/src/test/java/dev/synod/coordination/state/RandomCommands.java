@@ -189,7 +189,10 @@ final class RandomCommands {
         Claim claim = claims.isEmpty() || random.nextInt(8) == 0
                 ? new Claim(one(JOBS), one(FIRINGS), recent(random))
                 : claims.get(claims.size() - 1 - random.nextInt(Math.min(claims.size(), 4)));
-        return new Command.FinishRun(claim.job(), claim.firing(), new FencingToken(claim.slot()), verdict, detail);
+        var token = new FencingToken(claim.slot());
+        return random.nextInt(5) == 0
+                ? new Command.AbandonRun(claim.job(), claim.firing(), token)
+                : new Command.FinishRun(claim.job(), claim.firing(), token, verdict, detail);
     }
 
     /** A run that was asked for, and the token that it has if it was had. */

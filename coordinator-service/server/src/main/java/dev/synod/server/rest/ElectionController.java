@@ -6,6 +6,7 @@ import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.ProblemType;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.Vacancy;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.AnswerSize;
@@ -119,6 +120,17 @@ class ElectionController {
                 ApiParameter.AFTER_POSITION.in(request),
                 ApiParameter.WAIT.in(request),
                 contexts.of(request));
+    }
+
+    @GetMapping(path = "/{election}/vacancy", produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.CONSISTENCY)
+    @RequiresRight(Operation.READ_ELECTIONS)
+    @ApiOperation(
+            description = "Tells a new leader since when its predecessor may have been dead, if that one's session "
+                    + "has expired. Work that was due since then may be undone.",
+            body = Vacancy.class)
+    Result<Vacancy> vacancy(@PathVariable String election, HttpServletRequest request) {
+        return elections.vacancy(election, contexts.of(request));
     }
 
     @GetMapping(path = "/{election}/stream", produces = MediaTypes.EVENTS)

@@ -6,6 +6,7 @@ import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.server.rest.http.AcceptsListingParameters;
@@ -108,10 +109,15 @@ class RunController {
     @AcceptsParameters({ApiParameter.REASON, ApiParameter.SYNOD_CONTEXT})
     @RequiresRight(value = Operation.RUN_JOBS, forceable = true)
     @ApiOperation(
-            description = "Reports how a run ended; it is never run again. A repeated request returns the first "
-                    + "answer.",
+            description = "Reports how a run ended; it is never run again, unless the outcome is `abandoned`. A "
+                    + "repeated request returns the first answer.",
             body = Run.class,
-            problems = {ProblemType.NO_SUCH_RUN, ProblemType.ALREADY_CLAIMED, ProblemType.STALE_FENCING_TOKEN})
+            problems = {
+                ProblemType.NO_SUCH_RUN,
+                ProblemType.ALREADY_CLAIMED,
+                ProblemType.STALE_FENCING_TOKEN,
+                ProblemType.NOT_UPGRADED
+            })
     Result<Run> finish(
             @PathVariable String job,
             @PathVariable String firing,
@@ -127,6 +133,18 @@ class RunController {
             ProblemType.NO_SUCH_RUN)
     Result<Run> show(@PathVariable String job, @PathVariable String firing, HttpServletRequest request) {
         return runs.run(job, firing, contexts.of(request));
+    }
+
+    @GetMapping(path = "/{job}/repeatable-runs", produces = MediaTypes.JSON)
+    @AcceptsParameters({ApiParameter.AFTER_POSITION, ApiParameter.WAIT, ApiParameter.CONSISTENCY})
+    @RequiresRight(Operation.READ_JOBS)
+    @ApiOperation(
+            description = "Lists the abandoned runs of a job that can be claimed again. With `wait`: as soon as there "
+                    + "is one and a run of the job has changed after `afterPosition`, or at the end of that time.",
+            body = RepeatableRuns.class)
+    Result<RepeatableRuns> repeatable(@PathVariable String job, HttpServletRequest request) {
+        return runs.repeatable(
+                job, ApiParameter.AFTER_POSITION.in(request), ApiParameter.WAIT.in(request), contexts.of(request));
     }
 
     @GetMapping(path = "/{job}/runs", produces = MediaTypes.JSON)

@@ -18,10 +18,12 @@ import dev.synod.api.Members;
 import dev.synod.api.MultiHold;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
+import dev.synod.api.Vacancy;
 import dev.synod.api.Waits;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
@@ -90,6 +92,8 @@ class OpenApiTest {
                     MultiHold.class,
                     Run.class,
                     RunPage.class,
+                    RepeatableRuns.class,
+                    Vacancy.class,
                     JobPage.class,
                     JobPause.class,
                     Waits.class,

@@ -56,6 +56,39 @@ class RunsTest {
     }
 
     @Test
+    void areRepeatableWhenTheirRunnerAbandonsThemWhileAttemptsAreLeft() {
+        var repeatable = "/v1/jobs/" + job + "/repeatable-runs";
+        long first = http.put(path(1), claim(http.session())).is(200).number("fencingToken");
+        assertThat(http.get(repeatable + "?wait=10ms").is(200).json().path("runs")).isEmpty();
+
+        var abandoned = http.post(path(1) + "/outcome", outcome(first, "abandoned")).is(200);
+
+        assertThat(abandoned.text("state")).isEqualTo("abandoned");
+        assertThat(http.post(path(1) + "/outcome", outcome(first, "abandoned")).is(200).json())
+                .isEqualTo(abandoned.json());
+        var listed = http.get(repeatable + "?wait=60s").is(200);
+        assertThat(listed.json().path("runs")).containsExactly(abandoned.json());
+        assertThat(listed.number("position")).isEqualTo(abandoned.number("finishedPosition"));
+
+        long second = http.put(path(1), claim(http.session())).is(200).number("fencingToken");
+        http.post(path(1) + "/outcome", outcome(first, "abandoned")).is(ProblemType.STALE_FENCING_TOKEN);
+        http.post(path(1) + "/outcome", outcome(second, "abandoned")).is(200);
+        assertThat(http.get(repeatable).is(200).json().path("runs")).isEmpty();
+    }
+
+    @Test
+    void ofATaskThatRunsOnceTellOfTheirSuccessAfterTheJobIsDeleted() {
+        var once = "/v1/jobs/" + job + "/runs/1970-01-01T00:00:00Z";
+        long token = http.put(once, claim(http.session())).is(200).number("fencingToken");
+        http.post(once + "/outcome", outcome(token, "succeeded")).is(200);
+        http.delete("/v1/jobs/" + job).is(204);
+
+        var refused = http.put(once, claim(http.session())).is(ProblemType.ALREADY_CLAIMED);
+
+        assertThat(refused.json().path("succeeded").asBoolean()).isTrue();
+    }
+
+    @Test
     void areFinishedOnceAndNeverClaimedAgain() {
         String session = http.session();
         long token = http.put(path(1), claim(session)).is(200).number("fencingToken");
@@ -226,7 +259,7 @@ class RunsTest {
         http.post(run + "/outcome", "{\"outcome\":\"failed\"}").isInvalid("fencingToken");
         http.post(run + "/outcome", "{\"fencingToken\":0,\"outcome\":\"failed\"}").isInvalid("fencingToken");
         http.post(run + "/outcome", "{\"fencingToken\":1}").isInvalid("outcome");
-        http.post(run + "/outcome", outcome(1, "abandoned")).isInvalid("outcome");
+        http.post(run + "/outcome", outcome(1, "claimed")).isInvalid("outcome");
         http.get("/v1/jobs/" + job + "/runs?limit=1001").isInvalid("limit");
         http.get("/v1/jobs/" + job + "/runs?before=now").isInvalid("before");
         http.get("/v1/jobs/" + job + "/runs?after=x").isInvalid("after");

@@ -41,7 +41,7 @@ public enum ApiParameter {
             Place.QUERY,
             "afterPosition",
             "1042",
-            "Answers as soon as the last change of leader is newer than this position."),
+            "Waits only for a change after this position: `position` of the previous answer."),
     WAIT(
             Place.QUERY,
             "wait",

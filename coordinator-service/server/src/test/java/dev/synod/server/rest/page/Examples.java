@@ -26,6 +26,7 @@ import dev.synod.api.PauseRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.api.Session;
@@ -34,6 +35,7 @@ import dev.synod.api.Subject;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UseNamesRequest;
+import dev.synod.api.Vacancy;
 import dev.synod.api.Waits;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
@@ -159,6 +161,8 @@ final class Examples {
             Map.entry(MultiHold.class, MANY),
             Map.entry(MultiHoldRequest.class, manyHoldRequest()),
             Map.entry(Run.class, RUN),
+            Map.entry(RepeatableRuns.class, new RepeatableRuns(List.of(), 1080)),
+            Map.entry(Vacancy.class, new Vacancy(1080, Optional.of(AT))),
             Map.entry(RunPage.class, new RunPage(List.of(RUN), Optional.of(AT))),
             Map.entry(
                     JobPage.class,
