@@ -3,6 +3,7 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.OutcomeRequest;
 import dev.synod.client.Events;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.spring.DistributedLock;
@@ -104,6 +105,46 @@ class JobsTest {
         assertThat(jobs.once("seed", () -> work.called("seed"))).isTrue();
         assertThat(jobs.once("seed", () -> work.called("again"))).isFalse();
         assertThat(work.calls()).containsExactly("seed");
+    }
+
+    @Test
+    void aTaskThatHasThrownRunsAtTheNextCall() {
+        assertThatThrownBy(() -> jobs.once("import", () -> {
+                    throw new IllegalStateException("no file");
+                }))
+                .hasMessage("no file");
+
+        assertThat(jobs.once("import", () -> work.called("import"))).isTrue();
+        assertThat(jobs.once("import", () -> work.called("again"))).isFalse();
+        assertThat(work.calls()).containsExactly("import");
+    }
+
+    @Test
+    void aTaskThatCannotRunIsNotTakenForDone(SynodControl synod) {
+        try (var theirs = synod.otherRuns("ended", Instant.EPOCH)) {
+            var byOperator = new OutcomeRequest(
+                    Optional.of(theirs.fencingToken()), Optional.of("failed"), Optional.empty());
+            synod.client().finish("ended", Instant.EPOCH, byOperator);
+        }
+
+        assertThatThrownBy(() -> jobs.once("ended", () -> work.called("ended")))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("give the task another name");
+    }
+
+    /** The cluster stores a thousand jobs, and deletes the oldest for a new one. */
+    @Test
+    void aTaskWhoseJobWasDeletedIsDoneOnlyIfItHadSucceeded(SynodControl synod) {
+        assertThat(jobs.once("done", () -> {})).isTrue();
+        synod.otherRuns("undone", Instant.EPOCH).close();
+        for (int tenant = 0; tenant < 1_000; tenant++) {
+            assertThat(jobs.once("init-" + tenant, () -> {})).isTrue();
+        }
+        assertThat(synod.client().run("done", Instant.EPOCH)).isEmpty();
+
+        assertThat(jobs.once("done", () -> work.called("again"))).isFalse();
+        assertThatThrownBy(() -> jobs.once("undone", () -> work.called("undone")))
+                .hasMessageContaining("deleted before it succeeded");
     }
 
     /** The cluster refuses such a text. The run would stay open, and no process could begin the next one. */

@@ -1,5 +1,7 @@
 package dev.synod.client;
 
+import dev.synod.api.RepeatableRuns;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -16,9 +18,49 @@ public interface Runs {
      */
     Optional<ClaimedRun> claim(ClaimOptions claim);
 
+    /** As {@link #claim(ClaimOptions)}, but says why it does not get the run. */
+    default Claim tryClaim(ClaimOptions claim) {
+        return claim(claim).<Claim>map(Claim.Granted::new).orElse(Claim.Denied.AT_WORK);
+    }
+
+    /**
+     * The abandoned runs of a job that can be claimed again. Waits until there is one and the job has changed after
+     * {@code position}, at most {@code wait}.
+     *
+     * @throws UnsupportedOperationException if the implementation knows no abandoned runs
+     */
+    default RepeatableRuns repeatable(String job, long position, Duration wait) {
+        throw new UnsupportedOperationException();
+    }
+
     /** Claims a run as {@link #claim(ClaimOptions)}, also while other runs of the job are claimed. */
     default Optional<ClaimedRun> claim(String job, Instant firing, int maxAttempts) {
         return claim(new ClaimOptions(job, firing, maxAttempts, true));
+    }
+
+    /** The answer to a claim. */
+    sealed interface Claim {
+
+        /** The run, if this process has got it. */
+        default Optional<ClaimedRun> granted() {
+            return this instanceof Granted granted ? Optional.of(granted.run()) : Optional.empty();
+        }
+
+        /** This process has the run. */
+        record Granted(ClaimedRun run) implements Claim {}
+
+        /** Why it has not. */
+        enum Denied implements Claim {
+            /** Another session has the run, or another thread of this process. */
+            AT_WORK,
+            SUCCEEDED,
+            /** The run has failed, was skipped, or has no attempts left. */
+            UNSUCCESSFUL,
+            /** The run of another firing is at work, and the two may not overlap. */
+            BLOCKED,
+            /** The cluster does not know whether this firing has had a run. */
+            FORGOTTEN
+        }
     }
 
     /**
@@ -55,10 +97,13 @@ public interface Runs {
             succeeded();
         }
 
-        /**
-         * Ends the work without an outcome, so that the run can be claimed again when the session has ended. Does
-         * nothing if the run is finished.
-         */
+        /** Ends the work without an outcome, so that the run can be claimed again. Does nothing if it is finished. */
         default void abandon() {}
+
+        /**
+         * Runs the action when Synod has confirmed the outcome, so that nobody repeats the run. Call it before the run
+         * is finished. The action runs in the thread that gets the answer, and never if the run is lost or abandoned.
+         */
+        default void onConfirmed(Runnable action) {}
     }
 }

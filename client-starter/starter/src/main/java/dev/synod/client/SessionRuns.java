@@ -2,16 +2,20 @@ package dev.synod.client;
 
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -26,6 +30,7 @@ public final class SessionRuns implements Runs {
     private static final int MOST_WATCHES = 20;
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
+    private static final String ABANDONED = "abandoned";
     private static final String SESSION_LOST = "this process lost its session while it claimed a run of ";
 
     private final SynodClient client;
@@ -52,20 +57,34 @@ public final class SessionRuns implements Runs {
 
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
+        return tryClaim(claim).granted();
+    }
+
+    @Override
+    public RepeatableRuns repeatable(String job, long position, Duration wait) {
+        return client.repeatableRuns(job, position, wait);
+    }
+
+    @Override
+    public Claim tryClaim(ClaimOptions claim) {
         var active = session(claim);
         active.requireOpen();
         var named = new Named(active.session(), claim.job(), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
         if (!claimed.add(named)) {
-            return Optional.empty();
+            if (active.outcomes().keySet().stream().anyMatch(run -> run instanceof Mine mine && mine.leaves(named))) {
+                throw new SynodException.Unavailable("Synod has not yet taken back the run of " + claim.job());
+            }
+            return Claim.Denied.AT_WORK;
         }
-        Optional<ClaimedRun> run = Optional.empty();
+        boolean isGranted = false;
         try {
-            run = ask(active, named, claim);
-            return run;
+            var answer = ask(active, named, claim);
+            isGranted = answer instanceof Claim.Granted;
+            return answer;
         } finally {
-            if (run.isEmpty()) {
+            if (!isGranted) {
                 claimed.remove(named);
             }
         }
@@ -84,26 +103,26 @@ public final class SessionRuns implements Runs {
         }
     }
 
-    private Optional<ClaimedRun> ask(ActiveSession active, Named named, ClaimOptions claim) {
+    private Claim ask(ActiveSession active, Named named, ClaimOptions claim) {
         try {
             var run = settled(active, named, claim);
             unanswered.remove(named);
             var mine = new Mine(active, named, run);
             // Synod also answers with a run that this session has already finished.
             if (run.state() != Run.State.claimed) {
-                return Optional.empty();
+                return denied(run.state().name());
             }
             if (!active.admit(mine)) {
                 throw new SynodException.Unavailable(SESSION_LOST + claim.job());
             }
             mine.onLost(() -> claimed.remove(named));
-            return Optional.of(mine);
+            return new Claim.Granted(mine);
         } catch (SynodException.Refused refused) {
             if (refused.followsUnknownOutcome()) {
-                noteUnanswered(active, named, claim);
+                noteUnanswered(active, named);
             }
             if (refused.type() == ProblemType.ALREADY_CLAIMED) {
-                return endLateRun(named, refused) ? ask(active, named, claim) : Optional.empty();
+                return endLateRun(named, refused) ? ask(active, named, claim) : denied(named, refused.problem());
             }
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
@@ -114,8 +133,42 @@ public final class SessionRuns implements Runs {
         }
     }
 
-    private void noteUnanswered(ActiveSession active, Named named, ClaimOptions claim) {
-        if (unanswered.add(named) && !claim.overlap()) {
+    private static Claim denied(Named wanted, Problem problem) {
+        boolean hasSucceeded = Boolean.TRUE.equals(problem.fields().get("succeeded"));
+        return Obstacle.of(problem)
+                .map(run -> run.firing.equals(wanted.firing) ? denied(run.state) : Claim.Denied.BLOCKED)
+                .orElse(hasSucceeded ? Claim.Denied.SUCCEEDED : Claim.Denied.FORGOTTEN);
+    }
+
+    private static Claim.Denied denied(String state) {
+        return switch (state) {
+            case "claimed" -> Claim.Denied.AT_WORK;
+            case "succeeded" -> Claim.Denied.SUCCEEDED;
+            default -> Claim.Denied.UNSUCCESSFUL;
+        };
+    }
+
+    /** The run because of which Synod has refused a claim. */
+    private record Obstacle(String session, Instant firing, String state, long token) {
+
+        /** The problem has a {@link Run} from an embedded cluster, and a map of JSON from a remote one. */
+        static Optional<Obstacle> of(Problem problem) {
+            var field = problem.fields().get("run");
+            if (field instanceof Optional<?> embedded && embedded.orElse(null) instanceof Run run) {
+                return Optional.of(new Obstacle(run.session(), run.firing(), run.state().name(), run.fencingToken()));
+            }
+            return field instanceof Map<?, ?> run
+                            && run.get("session") instanceof String session
+                            && run.get("firing") instanceof String firing
+                            && run.get("state") instanceof String state
+                            && run.get("fencingToken") instanceof Number token
+                    ? Optional.of(new Obstacle(session, Instant.parse(firing), state, token.longValue()))
+                    : Optional.empty();
+        }
+    }
+
+    private void noteUnanswered(ActiveSession active, Named named) {
+        if (unanswered.add(named)) {
             watchLater(active, named, MOST_WATCHES);
         }
     }
@@ -143,24 +196,21 @@ public final class SessionRuns implements Runs {
 
     /** Ends the run that is in the way of a claim, if this session got it without knowing. Returns whether it did. */
     private boolean endLateRun(Named wanted, SynodException.Refused refused) {
-        return refused.problem().fields().get("run") instanceof Map<?, ?> run
-                && run.get("session") instanceof String session
-                && run.get("firing") instanceof String firing
-                && run.get("fencingToken") instanceof Number token
-                && endLateRun(new Named(session, wanted.job, Instant.parse(firing)), token.longValue());
+        return Obstacle.of(refused.problem())
+                .filter(run -> endLateRun(new Named(run.session, wanted.job, run.firing), run.token))
+                .isPresent();
     }
 
-    /** Nobody works on such a run, and it would stop the job until the session ends. */
+    /** Nobody works on such a run, and nobody could repeat it or begin the next until the session ends. */
     private boolean endLateRun(Named late, long token) {
         if (!unanswered.contains(late) || !claimed.add(late)) {
             return false;
         }
         try {
-            var why = "it did not run: its process got no answer to the claim";
-            var outcome = new OutcomeRequest(Optional.of(token), Optional.of("failed"), Optional.of(why));
+            var outcome = new OutcomeRequest(Optional.of(token), Optional.of(ABANDONED), Optional.empty());
             client.finish(late.job, late.firing, outcome);
             unanswered.remove(late);
-            LOG.warn("the run {} of {} is recorded as failed; {}", late.firing, late.job, why);
+            LOG.warn("the run {} of {} is given back, since its claim got no answer", late.firing, late.job);
             return true;
         } finally {
             claimed.remove(late);
@@ -181,7 +231,7 @@ public final class SessionRuns implements Runs {
             } catch (SynodException.Unavailable | SynodException.UnknownOutcome open) {
                 if (!mayBeMine && open instanceof SynodException.UnknownOutcome) {
                     mayBeMine = true;
-                    noteUnanswered(active, named, claim);
+                    noteUnanswered(active, named);
                     LOG.warn(
                             "nobody knows yet who has the run {} of {}; asking again: {}",
                             named.firing.toString(),
@@ -210,6 +260,8 @@ public final class SessionRuns implements Runs {
         private final Named named;
         private final int attempt;
         private final AtomicBoolean isFinished = new AtomicBoolean();
+        private final Queue<Runnable> confirmations = new ConcurrentLinkedQueue<>();
+        private volatile boolean isAbandoned;
 
         Mine(ActiveSession active, Named named, Run run) {
             super(active, named.job, run.fencingToken(), executor);
@@ -254,10 +306,27 @@ public final class SessionRuns implements Runs {
         }
 
         @Override
+        public void onConfirmed(Runnable action) {
+            confirmations.add(action);
+        }
+
+        @Override
         public void abandon() {
-            isFinished.set(true);
-            giveBack();
-            session().finished(this);
+            if (!isFinished.getAndSet(true)) {
+                leave();
+            }
+        }
+
+        /** A refusal means that the cluster has taken the run away already. */
+        private void leave() {
+            isAbandoned = true;
+            if (endWork()) {
+                var unused = report(ABANDONED, Optional.empty());
+            }
+        }
+
+        boolean leaves(Named run) {
+            return isAbandoned && named.equals(run);
         }
 
         private void finish(String outcome, Optional<String> detail) {
@@ -267,20 +336,29 @@ public final class SessionRuns implements Runs {
             if (session().isClosing() && (outcome.equals("failed") || Thread.currentThread().isInterrupted())) {
                 LOG.warn("the shutdown may have broken off the run {} of {}, so it is left to another process",
                         named.firing, named.job);
-                abandon();
+                leave();
                 return;
             }
-            session().keepFor(this); // or the session could be closed before the outcome is noted
-            boolean wasHeld = giveBack();
-            if (!wasHeld && !session().isKeptFor(this)) {
+            if (!endWork()) {
                 throw new LeaseLostException(named.job, fencingToken());
             }
+            report(outcome, detail).ifPresent(this::refuse);
+        }
+
+        /** Returns whether the cluster may still have the run. */
+        private boolean endWork() {
+            session().keepFor(this); // or the session could be closed before the outcome is noted
+            return giveBack() || session().isKeptFor(this);
+        }
+
+        /** Returns Synod's answer if the run was over before. */
+        private Optional<SynodException.Refused> report(String outcome, Optional<String> detail) {
             var request = new OutcomeRequest(Optional.of(fencingToken()), Optional.of(outcome), detail);
             var what = "the run " + named.firing + " of " + named.job;
             Runnable report = () -> tell(request);
             session().outcomes().put(this, report);
             session().finished(this);
-            new PersistentRelease(what, session(), executor, report).now().ifPresent(this::refuse);
+            return new PersistentRelease(what, session(), executor, report).now();
         }
 
         private void refuse(SynodException.Refused over) {
@@ -295,6 +373,9 @@ public final class SessionRuns implements Runs {
         private void tell(OutcomeRequest request) {
             try {
                 client.finish(named.job, named.firing, request);
+                for (var action = confirmations.poll(); action != null && !isAbandoned; action = confirmations.poll()) {
+                    SerialExecutor.guarded(action).run();
+                }
                 confirmed();
             } catch (SynodException.Refused refused) {
                 if (refused.isOver()) {
@@ -304,9 +385,11 @@ public final class SessionRuns implements Runs {
             }
         }
 
+        /** A second report of an abandoned run must not free the name, which the next attempt may have. */
         private void confirmed() {
-            claimed.remove(named);
-            session().outcomes().remove(this);
+            if (session().outcomes().remove(this) != null) {
+                claimed.remove(named);
+            }
         }
     }
 }

@@ -3,7 +3,16 @@ package dev.synod.spring;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.SynodException;
 
-/** Runs jobs at other times than their schedules say. The starter defines a bean of this type. */
+/**
+ * Runs jobs at other times than their schedules say.
+ *
+ * <pre>{@code
+ * jobs.runNow("billing.invoices");
+ * jobs.once("billing.seed-v2", () -> seed());
+ * }</pre>
+ *
+ * <p>The starter defines a bean of this type.
+ */
 public interface Jobs {
 
     /**
@@ -20,22 +29,24 @@ public interface Jobs {
     void runNow(String job);
 
     /**
-     * Runs a task if no process has ever done so under this name, for example at the first start of a new release.
-     * Other processes do not wait for it. If the task throws, or if its process dies, the next call after the end of
-     * that process runs it again. That also holds if the caller's transaction does not commit, or if the session
-     * ends before Synod has heard of the success. That transaction fails if the run is lost when its commit begins.
+     * Runs a task unless it has succeeded under this name, for example at the first start of a new release.
+     *
+     * <p>If the task throws, or the caller's transaction does not commit, the next call runs it again, in any process.
+     * If its process dies before Synod has heard of the success, the next call after the end of that session does. The
+     * caller's transaction fails if the run is lost when its commit begins.
      *
      * <p>The run gives {@link Fenced} its token, as with {@link OncePerCluster}. For that of a lock which the task
      * acquires in code, use {@code CurrentLease.with}.
      *
-     * <p>Use few names, never one for each user or order. The cluster remembers about 100,000 former jobs, and once it
-     * has forgotten one, it runs no new task any more. A task whose job was deleted does not run again either, even if
-     * it has never succeeded.
+     * <p>The cluster keeps the names of about 10,000 tasks for good, and then refuses new ones. So do not use one for
+     * each user or order.
      *
      * @param name a name in the namespace of the jobs
-     * @return whether the task ran in this call. False does not mean that the task is done: it may still be running, or
-     *     it may have thrown in a process that is still alive, also in this one
-     * @throws SynodException as {@link #runNow}
+     * @return true if the task ran in this call; false if it has succeeded before, or another call is running it now.
+     *     This call does not wait for that one
+     * @throws IllegalStateException if the task can neither run nor is known to have succeeded, for example because an
+     *     operator has deleted its job before that
+     * @throws SynodException as {@link #runNow}, and if the cluster has no room for the name
      */
     boolean once(String name, Runnable task);
 }

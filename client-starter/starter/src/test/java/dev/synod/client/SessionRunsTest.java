@@ -171,11 +171,11 @@ class SessionRunsTest {
 
     private void assertThatTheNextFiringEndsTheRun() {
         refuseTheNextFiring("s1");
-        client.runs.add(() -> run(Run.State.failed));
+        client.runs.add(() -> run(Run.State.abandoned));
         client.runs.add(() -> run(Run.State.claimed));
 
         assertThat(claimTheNextFiring()).isPresent();
-        assertThat(client.asked).containsExactly("finish failed");
+        assertThat(client.asked).containsExactly("finish abandoned");
     }
 
     /** A paused node carries out the first request after another node has refused the second. */
@@ -217,11 +217,11 @@ class SessionRunsTest {
             throw new SynodException.Unavailable("nobody");
         });
         client.runs.add(() -> run(Run.State.claimed));
-        client.runs.add(() -> run(Run.State.failed));
+        client.runs.add(() -> run(Run.State.abandoned));
 
         timers.advance(Duration.ofMinutes(5));
 
-        assertThat(client.asked).containsExactly("read the run", "read the run", "read the run", "finish failed");
+        assertThat(client.asked).containsExactly("read the run", "read the run", "read the run", "finish abandoned");
     }
 
     @Test
@@ -244,14 +244,54 @@ class SessionRunsTest {
         assertThat(client.asked).hasSize(20).containsOnly("read the run");
     }
 
-    /** As with {@code Jobs.once}, whose caller may try again. */
+    /** Otherwise {@code Jobs.once} would take it for a run at work. */
     @Test
-    void anUnnoticedClaimThatStopsNoOtherRunIsKept() {
+    void anUnnoticedClaimThatStopsNoOtherRunIsGivenBackToo() {
         loseTheAnswerOfAClaim(true);
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> run(Run.State.abandoned));
 
         timers.advance(Duration.ofMinutes(5));
 
-        assertThat(client.asked).isEmpty();
+        assertThat(client.asked).containsExactly("read the run", "finish abandoned");
+    }
+
+    @Test
+    void whatWaitsForTheConfirmationRunsOnlyWhenSynodHasTheOutcome() {
+        var isConfirmed = new AtomicBoolean();
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> {
+            throw new SynodException.UnknownOutcome("lost");
+        });
+        client.runs.add(() -> run(Run.State.succeeded));
+        var claimed = claim().orElseThrow();
+        claimed.onConfirmed(() -> isConfirmed.set(true));
+
+        claimed.succeeded();
+        assertThat(isConfirmed).isFalse();
+
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(isConfirmed).isTrue();
+    }
+
+    @Test
+    void anAbandonedRunIsNotConfirmedAndDoesNotCountAsAtWork() {
+        var isConfirmed = new AtomicBoolean();
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> {
+            throw new SynodException.UnknownOutcome("lost");
+        });
+        client.runs.add(() -> run(Run.State.abandoned));
+        client.runs.add(() -> run(Run.State.claimed));
+        var claimed = claim().orElseThrow();
+        claimed.onConfirmed(() -> isConfirmed.set(true));
+
+        claimed.abandon();
+        assertThatThrownBy(this::claim).isInstanceOf(SynodException.Unavailable.class);
+
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(claim()).isPresent();
+        assertThat(isConfirmed).isFalse();
     }
 
     @Test
@@ -413,6 +453,7 @@ class SessionRunsTest {
     @Test
     void aRunThatFailsAtAShutdownIsLeftToAnotherProcess() {
         client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> run(Run.State.abandoned));
         var claimed = claim().orElseThrow();
         keeper.closeAfterWork(() -> false);
         timers.advance(Duration.ofMinutes(1));
@@ -421,7 +462,7 @@ class SessionRunsTest {
         claimed.failed("the pool is closed");
         timers.advance(Duration.ofMillis(250));
 
-        assertThat(client.asked).containsExactly("close s1");
+        assertThat(client.asked).containsExactly("finish abandoned", "close s1");
     }
 
     /** Spring's scheduler has one thread by default, also for the tasks that do not need Synod. */

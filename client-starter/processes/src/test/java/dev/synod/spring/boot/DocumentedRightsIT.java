@@ -68,7 +68,7 @@ class DocumentedRightsIT {
     private enum Caller {
         LOCKS("locks:*:shop*"),
         LEADER("elections:*:shop*"),
-        JOBS("jobs:*:shop*", "`@OncePerCluster`", "topics"),
+        JOBS("jobs:*:shop*"),
         LISTENER("topics:*:shop*", "`@CausalListener`", "elections"),
         LIMIT("", "`@ClusterConcurrencyLimit`", "locks"),
         SHEDLOCK("", "ShedLock", "locks:*:shedlock"),

@@ -64,7 +64,8 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
         // A scoped proxy only finds the bean of the request or session, which has a proxy of its own.
         if (!(bean instanceof AopInfrastructureBean) && !annotated(AopProxyUtils.ultimateTargetClass(bean)).isEmpty()) {
             names.add(name);
-            if (!jobs(AopProxyUtils.ultimateTargetClass(bean)).isEmpty()) {
+            var target = AopProxyUtils.ultimateTargetClass(bean);
+            if (!jobs(target).isEmpty() || annotated(target).keySet().stream().anyMatch(LeaderJobs::isJob)) {
                 advice.jobs().named(bean, name);
             }
             if (isStarted) {
@@ -176,6 +177,9 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
                 requireNotRetried(method, bean, target);
                 FrameworkCalls.requireNoScheduledRequest(method);
                 advice.jobs().calledOn(method, bean, target);
+            }
+            if (LeaderJobs.isJob(method)) {
+                advice.leaderJobs().calledOn(method, bean, target);
             }
         });
     }

@@ -79,6 +79,16 @@ public final class CurrentLease {
                 .orElseThrow(() -> missing("run", "@OncePerCluster"));
     }
 
+    /** The run in which this thread works, also if it has taken a lock since; empty if there is none. */
+    public static Optional<ClaimedRun> innermostRun() {
+        for (var scope = CURRENT.get(); scope != null; scope = scope.outer()) {
+            if (scope.lease() instanceof ClaimedRun run) {
+                return Optional.of(run);
+            }
+        }
+        return Optional.empty();
+    }
+
     private static IllegalStateException missing(String lease, String annotations) {
         return new IllegalStateException("this thread works under no " + lease + ". Ask for it in a method with "
                 + annotations + ", in the thread that called the method");

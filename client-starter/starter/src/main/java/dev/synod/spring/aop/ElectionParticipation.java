@@ -8,13 +8,16 @@ import dev.synod.client.Lease;
 import dev.synod.client.Timers;
 import dev.synod.spring.NotLeaderException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     private final Supplier<Elections> elections;
     private final RunningCalls running = new RunningCalls();
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+    private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
 
     /** Null while no calls are allowed: before the application is ready, and after it began to shut down. */
     private volatile @Nullable Candidacy open;
@@ -87,6 +91,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         return stands == null ? Optional.empty() : stands.leader();
     }
 
+    /** Calls the listener each time this process begins to lead. */
+    void onGranted(Consumer<Leadership> listener) {
+        listeners.add(listener);
+    }
+
     public boolean stands() {
         return open != null;
     }
@@ -113,6 +122,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
             var entered = elections.get().stand(election);
             entered.keepLeadWhile(() -> !running.areOver());
             entered.onGranted(this::watch);
+            entered.onGranted(lead -> listeners.forEach(listener -> listener.accept(lead)));
             candidacy = entered;
         } else if (before == null) {
             candidacy.standAgain();

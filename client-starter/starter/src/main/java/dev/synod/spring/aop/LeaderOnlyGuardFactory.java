@@ -18,14 +18,28 @@ final class LeaderOnlyGuardFactory implements MethodGuardFactory {
 
     @Override
     public MethodGuard of(Method method, Class<?> target) {
+        return of(method, target, election(method));
+    }
+
+    /** The guard of a method that gets its lead through another source. */
+    MethodGuard of(Method method, Class<?> target, LeaseSource source) {
+        var annotation = annotation(method);
+        return new InvocationRules(
+                        annotation.otherwise(), annotation.fallback(), annotation.whenLost(), Leadership.class)
+                .guard(method, target, source);
+    }
+
+    ElectionParticipation election(Method method) {
+        var name = texts.constantName(annotation(method).value(), method);
+        AnnotationTexts.requireNotReserved(name, method);
+        return registry.of(name);
+    }
+
+    private static LeaderOnly annotation(Method method) {
         var annotation = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
         if (annotation == null) {
             throw new IllegalArgumentException("not @LeaderOnly: " + method);
         }
-        var name = texts.constantName(annotation.value(), method);
-        AnnotationTexts.requireNotReserved(name, method);
-        return new InvocationRules(
-                        annotation.otherwise(), annotation.fallback(), annotation.whenLost(), Leadership.class)
-                .guard(method, target, registry.of(name));
+        return annotation;
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -28,6 +29,7 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
     private final Map<Target, String> names = new ConcurrentHashMap<>();
     private final Map<BeanMethod, BeanJob> guards = new ConcurrentHashMap<>();
     private final Map<String, BeanJob> byJob = new ConcurrentHashMap<>();
+    private volatile Consumer<ScheduledRunGuard> listener = job -> {};
 
     OncePerClusterGuardFactory(ScheduledRunGuard.Context context, AnnotationTexts texts) {
         this.context = context;
@@ -35,7 +37,7 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
     }
 
     /** The object behind a bean's proxies. Its class may define another equality. */
-    private record Target(@Nullable Object object) {
+    record Target(@Nullable Object object) {
 
         static Target of(@Nullable Object bean) {
             var inner = bean == null ? null : AopProxyUtils.getSingletonTarget(bean);
@@ -54,7 +56,7 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
         }
     }
 
-    private record BeanMethod(Target target, Method method) {}
+    record BeanMethod(Target target, Method method) {}
 
     /** @param bean the bean's name; empty if Spring has not told it */
     private record BeanJob(String bean, ScheduledRunGuard run, LeaseInvocation guard) {}
@@ -71,8 +73,10 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
         return context;
     }
 
-    boolean isEmpty() {
-        return byJob.isEmpty();
+    /** Calls the listener for each existing and future job, perhaps more than once. It replaces the one before. */
+    void onJob(Consumer<ScheduledRunGuard> next) {
+        listener = next;
+        byJob.values().forEach(job -> next.accept(job.run()));
     }
 
     /** Remembers a bean's name, which may be part of its jobs' names. */
@@ -81,8 +85,16 @@ final class OncePerClusterGuardFactory implements MethodGuardFactory {
     }
 
     /** Creates the job of a bean's method. Its abandoned runs are started through the bean's proxy. */
-    void calledOn(Method method, Object bean, Class<?> target) {
-        job(method, bean, target).run().calledOn(bean);
+    ScheduledRunGuard calledOn(Method method, Object bean, Class<?> target) {
+        var run = job(method, bean, target).run();
+        run.calledOn(bean);
+        listener.accept(run);
+        return run;
+    }
+
+    /** The name of a method's job if no annotation names it. */
+    String nameOf(Method method, Object bean, Class<?> target) {
+        return defaultName(names.getOrDefault(Target.of(bean), ""), method, ClassUtils.getUserClass(target));
     }
 
     @Override

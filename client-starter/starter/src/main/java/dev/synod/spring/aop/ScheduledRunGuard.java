@@ -5,9 +5,12 @@ import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Runs;
+import dev.synod.client.Runs.Claim;
 import dev.synod.client.Runs.ClaimOptions;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.client.SynodException;
+import dev.synod.client.SynodSession;
+import dev.synod.client.Timers;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -19,6 +22,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +32,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** Claims the firing of each call of a scheduled method. A call does nothing if another process has its firing. */
-final class ScheduledRunGuard implements LeaseSource {
+final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledRunGuard.class);
 
@@ -58,10 +63,16 @@ final class ScheduledRunGuard implements LeaseSource {
 
     private volatile @Nullable Object bean;
 
+    private final MissedFiring missed;
+
+    /** Whether a call would pass {@code @LeaderOnly}. */
+    private volatile BooleanSupplier mayRun = () -> true;
+
     ScheduledRunGuard(Job job, Method method, Context context) {
         this.job = job;
         this.method = method;
         this.context = context;
+        missed = new MissedFiring(this, context);
     }
 
     /**
@@ -73,7 +84,13 @@ final class ScheduledRunGuard implements LeaseSource {
     record Job(String name, Schedule firings, int maxAttempts, boolean overlap) {}
 
     /** What all jobs of a process share. */
-    record Context(Supplier<Runs> runs, Clock clock, RunningCalls running, Executor threads) {}
+    record Context(
+            Supplier<Runs> runs,
+            Supplier<SynodSession> session,
+            Supplier<Timers> timers,
+            Clock clock,
+            RunningCalls running,
+            Executor threads) {}
 
     Job job() {
         return job;
@@ -92,11 +109,36 @@ final class ScheduledRunGuard implements LeaseSource {
         bean = proxied;
     }
 
+    /** Makes up a missed firing only while this process leads. */
+    MissedFiring ledBy(ElectionParticipation election) {
+        mayRun = () -> election.leadership().isPresent();
+        return missed;
+    }
+
+    /** Called for a call that {@code @LeaderOnly} skips although nobody is known to lead. */
+    void missUnlessOrdered() {
+        if (ordered.isEmpty()) {
+            job.firings().restart();
+            missed.note(job.firings().at(context.clock().instant()));
+        }
+    }
+
+    @Override
+    public Schedule firings() {
+        return job.firings();
+    }
+
+    @Override
+    public boolean mayRun() {
+        return mayRun.getAsBoolean();
+    }
+
     /**
-     * Claims a firing that another process has abandoned, and runs it if the claim succeeds. Calls the bean's proxy, so
-     * the method's other annotations apply. Does nothing if the firing still waits for a call.
+     * Claims a firing that was missed or abandoned, and runs it if the claim succeeds. Calls the bean's proxy, so the
+     * method's other annotations apply. Does nothing if the firing still waits for a call.
      */
-    void takeOver(Instant firing) {
+    @Override
+    public void takeOver(Instant firing) {
         var target = bean;
         if (target == null || ordered.stream().anyMatch(run -> run.firing().equals(firing))) {
             return;
@@ -104,8 +146,7 @@ final class ScheduledRunGuard implements LeaseSource {
         try {
             call(new OrderedRun(firing, false), target);
         } catch (InvocationTargetException e) {
-            LOG.error("the run of {} for {}, taken over from another process, failed", job.name(), firing,
-                    e.getTargetException());
+            LOG.error("the late run of {} for {} failed", job.name(), firing, e.getTargetException());
         }
     }
 
@@ -154,8 +195,8 @@ final class ScheduledRunGuard implements LeaseSource {
         }
     }
 
-    private Optional<ClaimedRun> claim(Instant firing) {
-        return context.runs().get().claim(new ClaimOptions(job.name(), firing, job.maxAttempts(), job.overlap()));
+    private Claim claim(Instant firing) {
+        return context.runs().get().tryClaim(new ClaimOptions(job.name(), firing, job.maxAttempts(), job.overlap()));
     }
 
     @Override
@@ -185,7 +226,7 @@ final class ScheduledRunGuard implements LeaseSource {
         var now = context.clock().instant();
         var firing = job.firings().at(now);
         var isOver = firing.equals(newest.get());
-        var claimed = isOver ? Optional.<ClaimedRun>empty() : claimIfPossible(firing);
+        var claimed = isOver ? Optional.<ClaimedRun>empty() : claimIfPossible(firing, missed::note);
         if (isOver || (claimed.isEmpty() && job.firings().isByHand(firing, now))) {
             tellNothingDone(firing);
         }
@@ -201,7 +242,7 @@ final class ScheduledRunGuard implements LeaseSource {
     }
 
     private Optional<ClaimedRun> ordered(OrderedRun run) {
-        var claimed = run.isNow() ? claim(run.firing()) : claimIfPossible(run.firing());
+        var claimed = run.isNow() ? claim(run.firing()).granted() : claimIfPossible(run.firing(), triedAgain -> {});
         run.begin(claimed);
         if (claimed.isPresent()) {
             begun.add(run);
@@ -209,23 +250,32 @@ final class ScheduledRunGuard implements LeaseSource {
         return claimed;
     }
 
-    /** A scheduler can do nothing about a paused job or an absent Synod: this is logged once, not at each firing. */
-    private Optional<ClaimedRun> claimIfPossible(Instant firing) {
+    /**
+     * A scheduler can do nothing about a paused job or an absent Synod: this is logged once, not at each firing.
+     *
+     * @param ifAway gets the firing if Synod does not answer
+     */
+    private Optional<ClaimedRun> claimIfPossible(Instant firing, Consumer<Instant> ifAway) {
         try {
-            var claimed = claim(firing);
+            var claim = claim(firing);
+            if (claim != Claim.Denied.BLOCKED) {
+                missed.settle(firing);
+            }
             newest.accumulateAndGet(firing, (one, other) -> one != null && one.isAfter(other) ? one : other);
             obstacle.set("");
-            return claimed;
+            return claim.granted();
         } catch (SynodException.Refused refused) {
+            missed.settle(firing);
             if (refused.type() != ProblemType.JOB_PAUSED) {
                 throw refused;
             }
             if (isNew(refused.getMessage())) {
                 LOG.info("{} does not run. {}", job.name(), refused.getMessage());
             }
-        } catch (SynodException.Unavailable away) {
+        } catch (SynodException.Unavailable | SynodException.UnknownOutcome away) {
+            ifAway.accept(firing);
             if (isNew("unavailable")) {
-                LOG.warn("{} does not run until Synod answers: {}", job.name(), away.getMessage());
+                LOG.warn("{} runs its newest firing when Synod answers: {}", job.name(), away.getMessage());
             }
         }
         return Optional.empty();
@@ -251,16 +301,21 @@ final class ScheduledRunGuard implements LeaseSource {
         var run = (ClaimedRun) lease;
         begun.removeIf(one -> one.isOver(run, result));
         try {
-            if (result.isBrokenOff() && !run.isValid()) {
-                run.abandon(); // a failure would not be repeated
-                result.skipped().ifPresent(why -> run.requireValid());
-            } else if (result.failure().isPresent()) {
-                failed(run, result.failure().get());
-            } else {
-                result.skipped().ifPresentOrElse(run::skipped, run::succeeded);
-            }
+            report(run, result);
         } finally {
             context.running().end();
+        }
+    }
+
+    /** Ends a run as its work has ended. */
+    static void report(ClaimedRun run, WorkResult result) {
+        if (result.isBrokenOff() && !run.isValid()) {
+            run.abandon(); // a failure would not be repeated
+            result.skipped().ifPresent(why -> run.requireValid());
+        } else if (result.failure().isPresent()) {
+            failed(run, result.failure().get());
+        } else {
+            result.skipped().ifPresentOrElse(run::skipped, run::succeeded);
         }
     }
 

@@ -4,6 +4,9 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodSession;
+import dev.synod.client.Timers;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.ClusterConcurrencyLimit;
 import dev.synod.spring.DistributedLock;
@@ -40,6 +43,7 @@ public final class SynodAdvisors {
     private final ElectionRegistry registry;
     private final RunningCalls running = new RunningCalls();
     private final OncePerClusterGuardFactory jobs;
+    private final LeaderJobs leaderJobs;
     private final Map<Class<? extends Annotation>, GuardInterceptor> interceptors;
 
     public SynodAdvisors(Ports ports, AnnotationTexts texts) {
@@ -47,11 +51,14 @@ public final class SynodAdvisors {
         registry = new ElectionRegistry(ports.elections());
         var threads = running.counting(ports.threads()); // they also run what depends on a stage
         jobs = new OncePerClusterGuardFactory(
-                new ScheduledRunGuard.Context(ports.runs(), ports.clock(), running, threads), texts);
+                new ScheduledRunGuard.Context(
+                        ports.runs(), ports.session(), ports.timers(), ports.clock(), running, threads),
+                texts);
+        leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports.client());
         var context = new LockSource.Context(locks, running, texts, threads);
         interceptors = Map.of(
                 LeaderOnly.class,
-                new GuardInterceptor(jobs.behind(new LeaderOnlyGuardFactory(registry, texts))),
+                new GuardInterceptor(jobs.behind(leaderJobs)),
                 OncePerCluster.class,
                 new GuardInterceptor(jobs),
                 DistributedLock.class,
@@ -73,6 +80,9 @@ public final class SynodAdvisors {
             Supplier<Locks> locks,
             Supplier<Runs> runs,
             Supplier<Events> events,
+            Supplier<SynodClient> client,
+            Supplier<SynodSession> session,
+            Supplier<Timers> timers,
             Clock clock,
             Executor threads) {}
 
@@ -118,6 +128,10 @@ public final class SynodAdvisors {
 
     OncePerClusterGuardFactory jobs() {
         return jobs;
+    }
+
+    LeaderJobs leaderJobs() {
+        return leaderJobs;
     }
 
     List<Class<? extends Annotation>> annotations() {

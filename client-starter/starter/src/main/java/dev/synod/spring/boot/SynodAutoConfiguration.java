@@ -4,6 +4,8 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.aop.AbandonedRuns;
@@ -17,7 +19,6 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -65,6 +66,9 @@ public final class SynodAutoConfiguration {
                     beans.getBeanProvider(Locks.class)::getObject,
                     beans.getBeanProvider(Runs.class)::getObject,
                     beans.getBeanProvider(Events.class)::getObject,
+                    beans.getBeanProvider(SynodClient.class)::getObject,
+                    SingletonSupplier.of(beans.getBeanProvider(SynodSession.class)::getObject),
+                    SingletonSupplier.of(beans.getBeanProvider(Timers.class)::getObject),
                     clock(beans),
                     task -> beans.getBean(ClientExecutors.class).executor().execute(task));
             return new SynodAdvisors(ports, new AnnotationTexts(beans));
@@ -150,11 +154,8 @@ public final class SynodAutoConfiguration {
         }
 
         @Bean
-        AbandonedRuns synodTakeOvers(
-                SynodAdvisors advice, ObjectProvider<Events> events, ConfigurableListableBeanFactory beans) {
-            var threads = beans.getBean(ClientExecutors.class);
-            var rhythm = new AbandonedRuns.Rhythm(clock(beans), beans.getBean(Timers.class), threads.executor());
-            return new AbandonedRuns(advice, events::getObject, rhythm);
+        AbandonedRuns synodTakeOvers(SynodAdvisors advice, ClientExecutors threads) {
+            return new AbandonedRuns(advice, threads.executor());
         }
 
         /** The clock bean, or else the system clock. The bean is looked up when the clock is first read. */

@@ -39,6 +39,7 @@ public final class FenceGuard {
 
     private final DataSource dataSource;
     private final TableSchema schema;
+    private final FiringRows firings;
     private final StoredTokens stored = new StoredTokens();
 
     public FenceGuard(DataSource dataSource) {
@@ -50,6 +51,7 @@ public final class FenceGuard {
         this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
+        firings = new FiringRows(this.dataSource, schema);
     }
 
     /**
@@ -246,6 +248,10 @@ public final class FenceGuard {
         } catch (SQLException failed) {
             throw new DataAccessResourceFailureException("the database does not answer", failed);
         }
+    }
+
+    FiringRows firings() {
+        return firings;
     }
 
     /** The name of the schema in which it looks for its table. */

@@ -91,6 +91,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         public void check(Method method, Class<?> target) {
             names.template(method);
             guards.check(method, target);
+            guards.of(method, target).firings().check(method);
         }
 
         @Override
@@ -102,7 +103,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var ofCaller = ((ProxyMethodInvocation) call).getUserAttribute(Outside.CONNECTION);
             explained(lease, () -> tokens.forEach((name, token) -> guard.guard(name, token, ofCaller)));
             CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
-            return call.proceed();
+            return guard.firings().proceed(call, method);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.spring.observability;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.RepeatableRuns;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodException;
@@ -14,13 +15,24 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
 
     @Override
     public Optional<ClaimedRun> claim(ClaimOptions claim) {
+        return tryClaim(claim).granted();
+    }
+
+    @Override
+    public RepeatableRuns repeatable(String job, long position, Duration wait) {
+        return runs.repeatable(job, position, wait);
+    }
+
+    @Override
+    public Claim tryClaim(ClaimOptions claim) {
         var run = observations.begin(observations.of(SynodObservation.RUN).with(SynodKey.JOB, claim.job()));
         var granted = new AtomicReference<Optional<ClaimedRun>>(Optional.empty());
-        Optional<ClaimedRun> claimed;
+        Claim claimed;
         try {
             claimed = run.within(() -> {
-                granted.set(runs.claim(claim));
-                return granted.get();
+                var answer = runs.tryClaim(claim);
+                granted.set(answer.granted());
+                return answer;
             });
         } catch (RuntimeException | Error failed) {
             // If a handler has thrown, the caller never gets the run.
@@ -28,14 +40,14 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
             run.end(isPaused(failed) ? SynodOutcome.SKIPPED : SynodOutcome.FAILED);
             throw failed;
         }
-        if (claimed.isEmpty()) {
+        if (claimed.granted().isEmpty()) {
             run.end(SynodOutcome.ELSEWHERE);
             return claimed;
         }
-        var mine = claimed.get();
+        var mine = claimed.granted().orElseThrow();
         run.context().with(SynodKey.FENCING_TOKEN, mine.fencingToken());
         mine.onLost(() -> run.end(SynodOutcome.LOST));
-        return Optional.of(new Observed(mine, run));
+        return new Claim.Granted(new Observed(mine, run));
     }
 
     private static boolean isPaused(Throwable unanswered) {
@@ -63,6 +75,11 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
         public void abandon() {
             claimed.abandon();
             run.end(SynodOutcome.FAILED);
+        }
+
+        @Override
+        public void onConfirmed(Runnable action) {
+            claimed.onConfirmed(action);
         }
 
         private void finish(Runnable finish, SynodOutcome outcome) {

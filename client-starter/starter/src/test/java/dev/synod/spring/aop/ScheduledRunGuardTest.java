@@ -2,8 +2,12 @@ package dev.synod.spring.aop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.client.Runs;
+import dev.synod.client.SynodSession;
+import dev.synod.client.Timers;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.springframework.scheduling.annotation.Async;
 
@@ -17,9 +21,9 @@ class ScheduledRunGuardTest {
                 new ScheduledRunGuard.Job("nightly", new Schedule.ByHand(), 3, false),
                 Skipped.class.getMethod("nightly"),
                 new ScheduledRunGuard.Context(
-                        () -> {
-                            throw new AssertionError("nothing is claimed");
-                        },
+                        Optional.<Runs>empty()::orElseThrow, // nothing is claimed
+                        Optional.<SynodSession>empty()::orElseThrow,
+                        Optional.<Timers>empty()::orElseThrow,
                         Clock.systemUTC(),
                         new RunningCalls(),
                         Runnable::run));

@@ -233,7 +233,7 @@ class ScheduledRunsTest {
                         throw new IllegalStateException("no table");
                     }))
                     .hasMessage("no table");
-            assertThat(cluster.story).endsWith("claimed broken-seed"); // open until the session ends
+            assertThat(cluster.story).endsWith("claimed broken-seed"); // it has no outcome
         });
     }
 

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.clock.CausalStamp;
-import dev.synod.api.clock.LamportClock;
-import dev.synod.api.clock.VectorClock;
-import dev.synod.api.event.Event;
-import dev.synod.client.Events;
+import dev.synod.api.RepeatableRuns;
+import dev.synod.api.Run;
+import dev.synod.client.Runs;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import dev.synod.spring.OncePerCluster;
@@ -17,20 +15,14 @@ import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.CurrentLease;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -92,34 +84,6 @@ class TakeOversTest {
         });
     }
 
-    /** The archive has an event for each second. The last two nightly runs are recent. */
-    @Test
-    void aStartReadsTheRecentRunsOfAnArchiveButNotAll() {
-        told.archived = 5_000_000;
-
-        with(() -> {
-            long start = told.firstPoll.orTimeout(30, TimeUnit.SECONDS).join();
-            var later = ZonedDateTime.now(ZoneId.systemDefault());
-            var oldestRecent = later.minusDays(later.getHour() < 2 ? 2 : 1).with(LocalTime.of(2, 0)).toInstant();
-            assertThat(now.minusSeconds(told.archived - start)).isBetween(now.minus(Duration.ofDays(5)), oldestRecent);
-        });
-    }
-
-    /** After a restore, or in a new cluster. Its events would be ignored until there are as many as before. */
-    @Test
-    void aTopicThatHasBecomeShorterIsReadAgain() {
-        told.archived = 5_000_000;
-
-        with(() -> {
-            assertThat(told.firstPoll.orTimeout(30, TimeUnit.SECONDS).join()).isPositive();
-            told.archived = 0;
-
-            told.abandoned("nightly", now);
-
-            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
-        });
-    }
-
     @Test
     void aRunThatAnotherTookIsNotRunHere() {
         with(() -> {
@@ -140,7 +104,7 @@ class TakeOversTest {
             AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
             cluster.obstacle = Optional.empty();
 
-            told.add("run.finished", "nightly", now, 1);
+            told.change();
 
             AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
             assertThat(cluster.runs).containsOnlyKeys(now.minusSeconds(60));
@@ -156,46 +120,11 @@ class TakeOversTest {
             AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
             cluster.obstacle = Optional.empty();
 
-            timers.nanos.addAndGet(Duration.ofSeconds(2).toNanos());
+            told.endWait();
 
             AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
             assertThat(cluster.story).containsExactly("refused nightly", "claimed nightly", "succeeded nightly");
-        });
-    }
-
-    @Test
-    void runsOfOtherApplicationsDoNotPostponeTheNextTry() {
-        with(() -> {
-            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
-            told.abandoned("nightly", now);
-            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
-            cluster.obstacle = Optional.empty();
-
-            timers.nanos.addAndGet(Duration.ofMillis(600).toNanos());
-            told.abandoned("another", now);
-            told.add("run.claimed", "another", now, 2); // when this is read, the first has been handled
-            AnnotationsTest.await(told.events::isEmpty);
-            timers.nanos.addAndGet(Duration.ofMillis(600).toNanos());
-
-            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
-            assertThat(cluster.runs).containsOnlyKeys(now);
-        });
-    }
-
-    @Test
-    void aRunThatWasClaimedAgainOrHasNoAttemptsLeftIsNotTriedAgain() {
-        with(() -> {
-            cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody"));
-            told.abandoned("nightly", now.minusSeconds(60));
-            AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
-            cluster.obstacle = Optional.empty();
-
-            told.add("run.claimed", "nightly", now.minusSeconds(60), 2);
-            told.add("run.abandoned", "nightly", now.minusSeconds(60), 3);
-            told.abandoned("nightly", now);
-
-            AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
-            assertThat(cluster.runs).containsOnlyKeys(now);
+            assertThat(told.waits).contains(Duration.ofSeconds(1));
         });
     }
 
@@ -212,7 +141,7 @@ class TakeOversTest {
             told.abandoned("nightly", now);
 
             AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
-            assertThat(log.getAll()).containsOnlyOnce("topics:read:synod.runs");
+            assertThat(log.getAll()).containsOnlyOnce("may not read the runs of nightly").contains("jobs:read");
         });
     }
 
@@ -221,7 +150,7 @@ class TakeOversTest {
                 .withConfiguration(AutoConfigurations.of(SynodAutoConfiguration.class, AopAutoConfiguration.class))
                 .withBean(FakeCluster.class, () -> cluster)
                 .withBean(Timers.class, () -> timers)
-                .withBean(Events.class, () -> told)
+                .withBean(Runs.class, () -> told, bean -> bean.setPrimary(true))
                 .withBean(Jobs.class, () -> new Jobs(calls, workEnds))
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
                 .run(context -> {
@@ -230,17 +159,15 @@ class TakeOversTest {
                 });
     }
 
-    /** Time passes only if a test says so, and no task is ever due. */
+    /** No time passes, and no task is ever due. */
     private static final class StoppedTimers implements Timers {
-
-        private final AtomicLong nanos = new AtomicLong();
 
         /** The last task for each delay. */
         private final Map<Duration, Runnable> tasks = new ConcurrentHashMap<>();
 
         @Override
         public long nanos() {
-            return nanos.get();
+            return 0;
         }
 
         @Override
@@ -272,62 +199,61 @@ class TakeOversTest {
         public void migrate() {}
     }
 
-    /** What the cluster tells, as JSON gives it. */
-    private static final class Told implements Events {
+    /** The abandoned runs of the cluster. A wait for them ends only by a change, or if the test says so. */
+    private final class Told implements Runs {
 
-        private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
-        private final BlockingQueue<Event> none = new LinkedBlockingQueue<>();
-        private final CompletableFuture<Long> firstPoll = new CompletableFuture<>();
-        private volatile long archived;
-        private volatile long sequence;
+        private final List<Run> runs = new ArrayList<>();
+        private final List<Duration> waits = new CopyOnWriteArrayList<>();
+        private long position;
+        private int endedWaits;
         private volatile boolean isForbidden;
 
-        void abandoned(String job, Instant firing) {
-            add("run.abandoned", job, firing, 1);
+        synchronized void abandoned(String job, Instant firing) {
+            runs.add(new Run(
+                    job, firing, Run.State.abandoned, "p", "p@1", 1, 3, 2, 2, firing,
+                    Optional.of(position), Optional.of(now), Optional.empty()));
+            change();
         }
 
-        synchronized void add(String type, String job, Instant firing, int attempt) {
-            var run = Map.of("job", job, "firing", firing.toString(), "attempt", attempt, "maxAttempts", 3);
-            events.add(event(++sequence, type, job, run));
+        synchronized void change() {
+            position++;
+            notifyAll();
         }
 
-        private Event event(long sequence, String type, String job, Object run) {
-            return new Event(
-                    "synod:" + sequence,
-                    "synod.runs",
-                    sequence,
-                    type,
-                    Optional.of(job),
-                    run,
-                    sequence,
-                    List.of(),
-                    new CausalStamp("synod", new LamportClock(1), VectorClock.EMPTY.tick("synod")),
-                    Instant.now().minusSeconds(Math.max(0, archived - sequence)));
-        }
-
-        @Override
-        public Event publish(String topic, Publication publication) {
-            throw new UnsupportedOperationException();
+        /** Ends the wait for {@code nightly} that follows an attempt. */
+        void endWait() {
+            AnnotationsTest.await(() -> waits.contains(Duration.ofSeconds(1)));
+            synchronized (this) {
+                endedWaits++;
+                notifyAll();
+            }
         }
 
         @Override
-        public List<Event> after(String topic, long after, Duration wait) {
-            if (isForbidden) {
+        public Optional<ClaimedRun> claim(ClaimOptions claim) {
+            return cluster.claim(claim);
+        }
+
+        @Override
+        public synchronized RepeatableRuns repeatable(String job, long after, Duration wait) {
+            if (isForbidden && job.equals("nightly")) {
                 var type = ProblemType.FORBIDDEN;
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
             }
-            if (wait.isZero()) {
-                boolean exists = after < Math.max(archived, sequence);
-                return exists ? List.of(event(after + 1, "run.finished", "old", Map.of())) : List.of();
-            }
-            firstPoll.complete(after);
+            waits.add(wait);
+            int endedBefore = endedWaits;
             try {
-                var next = (after > sequence ? none : events).poll(50, TimeUnit.MILLISECONDS);
-                return Optional.ofNullable(next).stream().toList();
+                while (endedWaits == endedBefore && (position <= after || of(job).isEmpty())) {
+                    wait();
+                }
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return List.of();
+                throw new SynodException.Unavailable("interrupted", e);
             }
+            return new RepeatableRuns(of(job), position);
+        }
+
+        private List<Run> of(String job) {
+            return runs.stream().filter(run -> run.job().equals(job)).toList();
         }
     }
 }

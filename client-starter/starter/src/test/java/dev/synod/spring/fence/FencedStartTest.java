@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.client.LockOptions;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
+import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
@@ -23,6 +24,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Is a fenced method that could not be fenced found at the start, and not at its first call? */
@@ -73,6 +75,23 @@ class FencedStartTest {
                         "synod.client.fence.initialize=never", "spring.datasource.generate-unique-name=true"),
                 "no usable table synod_fence",
                 "synod.client.fence.initialize=always");
+    }
+
+    @Test
+    void aFencedJobAlsoNeedsTheTableOfFirings() {
+        createTable(archive);
+        var withOldTable = twoDatabases.withBean(FenceGuard.class, () -> new FenceGuard(archive));
+
+        refused(withOldTable.withBean(FencedJob.class), "no usable table synod_firing", "initialize=always");
+    }
+
+    static class FencedJob {
+
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        @OncePerCluster("settlement")
+        @Transactional("archiveTransactions")
+        @Fenced
+        public void settle() {}
     }
 
     /** The newest of several holders would fence the others. */

@@ -19,6 +19,8 @@ class MariaDbTablesTest {
     @CsvSource({
         "fence/schema-mariadb.sql, synod_fence",
         "fence/schema-mysql.sql, synod_fence",
+        "fence/schema-mariadb.sql, synod_firing",
+        "fence/schema-mysql.sql, synod_firing",
         "listener/schema-mariadb.sql, synod_cursor",
         "listener/schema-mysql.sql, synod_cursor"
     })

@@ -48,7 +48,7 @@ public record ElectionFacts(ElectionView election, List<StampedEvent> change, Li
                 election, ClusterNews.at(state, election.position()), List.copyOf(gone.values()));
     }
 
-    /** Reads from the decree that changed the leader last whether it ended an expired leader. Runs on the event loop. */
+    /** Reads from the last change of leader whether a session had expired. Runs on the node's event loop. */
     public static Vacancy vacancy(CoordinationState state, ElectionName name) {
         var changed = state.election(name).position();
         var decree = ClusterNews.at(state, changed);

@@ -1,0 +1,153 @@
+package dev.synod.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.api.Run;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
+import dev.synod.spring.Jobs;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.CurrentLease;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Does the transaction of a fenced job commit once for each firing, although its run is repeated? */
+@SynodTest
+@SpringBootTest(
+        classes = FiringCommitsOnceTest.Application.class, properties = "spring.datasource.generate-unique-name=true")
+@Timeout(60)
+class FiringCommitsOnceTest {
+
+    @Autowired
+    private Work work;
+
+    @Autowired
+    private Jobs jobs;
+
+    @Autowired
+    private JdbcTemplate jdbc;
+
+    @Autowired
+    private SynodControl synod;
+
+    @BeforeEach
+    void begin() {
+        jdbc.execute("drop table if exists settled; create table settled (firing varchar(40))");
+        work.atTheEnd(() -> {});
+        synod.advance(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"settle", "settleLocked"})
+    void aRunWhoseReportIsLostSucceedsWithoutRunningAgain(String job) {
+        var firing = commitWithoutReport(job);
+
+        synod.expireSession();
+
+        assertThat(synod.client().run(job, firing).orElseThrow())
+                .returns(Run.State.succeeded, Run::state)
+                .returns(2, Run::attempt);
+        assertThat(firings("settled")).containsExactly(firing);
+        assertThat(firings("synod_firing")).isEmpty();
+    }
+
+    @Test
+    void theRowOfANewerFiringDoesNotStopTheRepetitionOfAnOlderOne() {
+        var newer = commitWithoutReport("settle");
+        var older = newer.minusMillis(1);
+        synod.advance(Duration.ofSeconds(15));
+
+        try (var repetition = synod.otherRuns("settle", newer)) {
+            assertThat(repetition.fencingToken()).isPositive();
+            synod.otherRuns("settle", older).close();
+            synod.reconnect();
+            synod.advance(Duration.ofSeconds(10));
+
+            assertThat(firings("synod_firing")).containsExactly(newer);
+            assertThat(firings("settled")).containsExactlyInAnyOrder(older, newer);
+        }
+    }
+
+    @Test
+    void aRunThatIsReportedOrRolledBackLeavesNoRow() {
+        jobs.runNow("settle");
+        synod.advance(Duration.ofSeconds(1));
+        work.atTheEnd(() -> {
+            throw new IllegalStateException("the bank is closed");
+        });
+        assertThatThrownBy(() -> jobs.runNow("settle")).hasMessage("the bank is closed");
+
+        assertThat(firings("settled")).hasSize(1);
+        assertThat(firings("synod_firing")).isEmpty();
+    }
+
+    private Instant commitWithoutReport(String job) {
+        var firing = synod.clock().instant();
+        work.atTheEnd(synod::cutOff);
+        jobs.runNow(job);
+        work.atTheEnd(() -> {});
+        assertThat(firings("synod_firing")).containsExactly(firing);
+        return firing;
+    }
+
+    private List<Instant> firings(String table) {
+        return jdbc.query("select firing from " + table, (row, number) -> Instant.parse(row.getString(1)));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import(Work.class)
+    static class Application {}
+
+    static class Work {
+
+        private final JdbcTemplate jdbc;
+        private volatile Runnable atTheEnd = () -> {};
+
+        Work(JdbcTemplate jdbc) {
+            this.jdbc = jdbc;
+        }
+
+        public void atTheEnd(Runnable action) {
+            atTheEnd = action;
+        }
+
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        @OncePerCluster(value = "settle", overlap = true)
+        @Transactional
+        @Fenced
+        public void settle() {
+            write();
+        }
+
+        @Scheduled(cron = Scheduled.CRON_DISABLED)
+        @OncePerCluster("settleLocked")
+        @DistributedLock(name = "ledger")
+        @Transactional
+        @Fenced
+        public void settleLocked() {
+            write();
+        }
+
+        private void write() {
+            var firing = CurrentLease.innermostRun().orElseThrow().firing();
+            jdbc.update("insert into settled values (?)", firing.toString());
+            atTheEnd.run();
+        }
+    }
+}

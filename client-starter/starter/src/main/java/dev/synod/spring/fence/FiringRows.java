@@ -1,0 +1,120 @@
+package dev.synod.spring.fence;
+
+import dev.synod.client.Runs.ClaimedRun;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.MisusedAnnotationException;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The table {@code synod_firing}: a row for each firing whose transaction has committed, until Synod has confirmed the
+ * outcome of its run. A process may die in between. The row then tells the next attempt that the work is done.
+ *
+ * <p>Spec: {@code FiringRows.tla}.
+ */
+final class FiringRows {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FiringRows.class);
+    private static final String TABLE = "synod_firing";
+    private static final String ROW = " where job = ? and firing = ?";
+
+    private final DataSource dataSource;
+    private final TableSchema schema;
+    private final String table;
+    private final JdbcTemplate jdbc;
+
+    FiringRows(DataSource dataSource, TableSchema schema) {
+        this.dataSource = dataSource;
+        this.schema = schema;
+        table = schema.qualify(TABLE);
+        jdbc = new JdbcTemplate(dataSource);
+    }
+
+    private static boolean isJob(Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class);
+    }
+
+    /**
+     * Checks at start-up that a fenced method has the table, if it needs it.
+     *
+     * @throws MisusedAnnotationException if not
+     */
+    void check(Method method) {
+        try {
+            if (isJob(method)) {
+                jdbc.execute("select job, firing, committed_at from " + table + " where 1 = 0");
+            }
+        } catch (BadSqlGrammarException missing) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "is @OncePerCluster and @Fenced, but the database of its transactions has no usable table " + TABLE
+                            + " in the schema " + schema.nameIn(dataSource),
+                    "Create it with your migrations as in dev/synod/spring/fence/schema-*.sql, and grant SELECT, INSERT"
+                            + " and DELETE. Or set synod.client.fence.initialize=always.");
+        } catch (DataAccessResourceFailureException unreachable) {
+            LOG.warn("the table {} could not be checked: {}", TABLE, unreachable.getMessage());
+        }
+    }
+
+    /**
+     * Calls a fenced method in its transaction, unless it is a job whose firing has committed. The guard row must have
+     * the call's token, so that no earlier attempt can still commit.
+     */
+    @Nullable Object proceed(MethodInvocation call, Method method) throws Throwable {
+        var run = CurrentLease.innermostRun().filter(any -> isJob(method)).orElse(null);
+        if (run == null || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            return call.proceed();
+        }
+        run.onConfirmed(() -> delete(run));
+        // A first attempt does not read: with SERIALIZABLE, PostgreSQL would see conflicts between different jobs.
+        if (run.attempt() > 1 && exists(run)) {
+            LOG.info("an earlier attempt has committed the run {} of {}, so it is done", run.firing(), run.name());
+            return method.getReturnType() == Optional.class ? Optional.empty() : null;
+        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                jdbc.update("insert into " + table + " (job, firing) values (?, ?)", run.name(), firing(run));
+            }
+        });
+        return call.proceed();
+    }
+
+    /** As text, since databases round and convert times in different ways. */
+    private static String firing(ClaimedRun run) {
+        return run.firing().toString();
+    }
+
+    private boolean exists(ClaimedRun run) {
+        return !jdbc.queryForList("select job from " + table + ROW, String.class, run.name(), firing(run)).isEmpty();
+    }
+
+    /** Uses a connection of its own: Spring may still have that of an ended transaction bound to this thread. */
+    private void delete(ClaimedRun run) {
+        try (var connection = dataSource.getConnection();
+                var statement = connection.prepareStatement("delete from " + table + ROW)) {
+            statement.setString(1, run.name());
+            statement.setString(2, firing(run));
+            statement.executeUpdate();
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        } catch (SQLException failed) {
+            LOG.warn("the row of the run {} of {} stays in {}, which does no harm: {}",
+                    run.firing(), run.name(), TABLE, failed.getMessage());
+        }
+    }
+}
