@@ -17,6 +17,7 @@ class LawsTest {
     private static final List<String> CONFIGURATIONS =
             Stream.concat(MULTI_PAXOS.stream(), Stream.of("OPENED")).toList();
     private static final List<String> LOCKS = List.of("TOKEN_GROWS", "ONE_HOLDER", "FENCED");
+    private static final List<String> TIMED_HOLDS = List.of("KEPT_AT_WORK", "KEPT_AT_LEAST", "NOT_LEFT_BEHIND");
     private static final List<String> ELECTIONS = List.of("TOKEN_GROWS", "ONE_LEADER", "TERM_GROWS");
     private static final List<String> MANY_LOCKS =
             List.of("ONE_HOLDER", "ALL_OR_NONE", "TOKEN_GROWS", "FIFO", "NO_DEADLOCK", "WITHHELD");
@@ -58,6 +59,7 @@ class LawsTest {
                         laws("MultiPaxos", "MCAhead", CONFIGURATIONS),
                         laws("MultiPaxos", "MCSnapshots", CONFIGURATIONS),
                         laws("Locks", "MCFencing", LOCKS),
+                        laws("TimedHolds", "MCTimedHolds", TIMED_HOLDS),
                         laws("Elections", "MCElections", ELECTIONS),
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
@@ -79,7 +81,18 @@ class LawsTest {
     @TestFactory
     Stream<DynamicTest> everyLawIsSeenBroken() {
         var broken = Expectations.in(Expectations.MUTANTS).stream().map(Expectation::found).toList();
-        return Stream.of(CONFIGURATIONS, LOCKS, ELECTIONS, MANY_LOCKS, RUNS, NAMES, CLOCKS, FLOORS, SESSIONS, UPGRADE)
+        return Stream.of(
+                        CONFIGURATIONS,
+                        LOCKS,
+                        TIMED_HOLDS,
+                        ELECTIONS,
+                        MANY_LOCKS,
+                        RUNS,
+                        NAMES,
+                        CLOCKS,
+                        FLOORS,
+                        SESSIONS,
+                        UPGRADE)
                 .flatMap(List::stream)
                 .distinct()
                 .map(law -> DynamicTest.dynamicTest(law, () -> assertThat(broken).contains(law)));

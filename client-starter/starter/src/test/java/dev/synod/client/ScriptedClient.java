@@ -97,6 +97,8 @@ class ScriptedClient implements SynodClient {
                 Optional.of(token),
                 Optional.of(WHENEVER),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -111,6 +113,8 @@ class ScriptedClient implements SynodClient {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(1),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

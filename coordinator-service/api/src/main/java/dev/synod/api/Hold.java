@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param queuePosition place in the queue; 1 is next. Present only if waiting
  * @param context the causal context of those who released the lock before; absent if it is empty. The hold's session
  *     already includes it
+ * @param keptUntil the end time of a hold with {@code keepFor}, whose session may have ended; absent in events
+ * @param released whether the holder is done, and only keeps the lock taken; present only with {@code keptUntil}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record Hold(
@@ -29,7 +31,9 @@ public record Hold(
         Optional<Long> grantedPosition,
         Optional<Instant> grantedAt,
         Optional<Integer> queuePosition,
-        Optional<CausalContext> context) {
+        Optional<CausalContext> context,
+        Optional<Instant> keptUntil,
+        Optional<Boolean> released) {
 
     public Hold {
         boolean held = state == State.held || (state == State.ended && queuePosition.isEmpty());
@@ -62,6 +66,8 @@ public record Hold(
                 grantedPosition,
                 grantedAt,
                 queuePosition,
-                context);
+                context,
+                keptUntil,
+                released);
     }
 }

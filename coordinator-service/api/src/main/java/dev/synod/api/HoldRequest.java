@@ -18,6 +18,9 @@ import java.util.Optional;
  * @param waitAtMost {@code wait} in JSON: how long the server waits for the lock before it answers, at most 60 s
  * @param queue whether the hold stays in the queue after the wait is over
  * @param open opens a session for the hold, which does not end with it
+ * @param keepFor at most 24000h: the hold lasts so long from its grant, by the nodes' wall clocks, whatever becomes of
+ *     its session. It needs {@code session}, is exclusive and does not wait. Repeat the request with a longer time to
+ *     extend the hold. After a refusal, use a new hold id
  */
 public record HoldRequest(
         Optional<String> session,
@@ -28,9 +31,27 @@ public record HoldRequest(
         Optional<String> lockDelay,
         @JsonProperty("wait") Optional<String> waitAtMost,
         Optional<Boolean> queue,
-        Optional<SessionInRequest> open) {
+        Optional<SessionInRequest> open,
+        Optional<String> keepFor) {
 
-    /** Creates a request without {@code open}. */
+    /** The longest {@code keepFor}. */
+    public static final Duration LONGEST_KEPT = Duration.ofDays(1_000);
+
+    /** Creates a request without {@code keepFor}. */
+    public HoldRequest(
+            Optional<String> session,
+            Optional<String> ttl,
+            Optional<String> process,
+            Optional<String> mode,
+            Optional<Integer> permits,
+            Optional<String> lockDelay,
+            Optional<String> waitAtMost,
+            Optional<Boolean> queue,
+            Optional<SessionInRequest> open) {
+        this(session, ttl, process, mode, permits, lockDelay, waitAtMost, queue, open, Optional.empty());
+    }
+
+    /** Creates a request without {@code open} and {@code keepFor}. */
     public HoldRequest(
             Optional<String> session,
             Optional<String> ttl,
@@ -43,9 +64,24 @@ public record HoldRequest(
         this(session, ttl, process, mode, permits, lockDelay, waitAtMost, queue, Optional.empty());
     }
 
+    /** Creates the request for a hold with an end time, in whole milliseconds. */
+    public static HoldRequest keptFor(Duration time, String session) {
+        return new HoldRequest(
+                Optional.of(session),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(DurationText.format(time)));
+    }
+
     /** Returns this request with another wait, in whole milliseconds. */
     public HoldRequest withWait(Duration wait) {
         var text = Optional.of(DurationText.format(wait));
-        return new HoldRequest(session, ttl, process, mode, permits, lockDelay, text, queue, open);
+        return new HoldRequest(session, ttl, process, mode, permits, lockDelay, text, queue, open, keepFor);
     }
 }

@@ -103,6 +103,41 @@ public sealed interface Command {
     /** Ends the lock delay that began at {@code since}. The president submits it when the delay is over. */
     record LiftDelay(LockName lock, Position since) implements Command {}
 
+    /** A command about holds with an end time. The wall clocks that date the decrees decide when those are over. */
+    sealed interface OfTimedHold {}
+
+    /**
+     * Acquires an exclusive lock without waiting, until an end time, whatever becomes of the session. A repeated
+     * request returns the same hold, also after the session has ended, and extends it if it names a longer time. If the
+     * request is refused, the session cannot use the hold's name again.
+     *
+     * @param keepFor counts from the grant
+     */
+    record AcquireTimed(LockName lock, HoldName hold, SessionId session, Duration keepFor)
+            implements Command, OfTimedHold {
+
+        public AcquireTimed {
+            Durations.check("the time of a hold", keepFor);
+        }
+    }
+
+    /**
+     * Releases a hold with an end time, but keeps its lock taken for a while. It cannot be extended any more. With a
+     * token: only if it is this hold's token.
+     *
+     * @param keepFor counts from the grant. The end time never gets later
+     */
+    record ShortenHold(LockName lock, HoldName hold, Optional<FencingToken> token, Duration keepFor)
+            implements Command, OfTimedHold {
+
+        public ShortenHold {
+            Durations.check("the time of a hold", keepFor);
+        }
+    }
+
+    /** Ends holds whose end time is over, oldest first. The president submits it while there are any. */
+    record ExpireHolds() implements Command, OfTimedHold {}
+
     /** Enters a candidate in an election. A repeated request updates value and priority, and keeps the place. */
     record EnterElection(
             ElectionName election, CandidateName candidate, Owner owner, String value, int priority)
@@ -451,6 +486,9 @@ public sealed interface Command {
             case LeaveQueue leave -> false;
             case BreakLock breaking -> false;
             case LiftDelay lift -> false;
+            case AcquireTimed acquire -> true;
+            case ShortenHold shorten -> true;
+            case ExpireHolds expire -> false;
             case TransferLead transfer -> false;
             case PutCursor put -> false;
             case ForgetCursor forget -> false;

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The outcome of a command, the same on every node. A refusal is an outcome too, and changes nothing, with three
+ * The outcome of a command, the same on every node. A refusal is an outcome too, and changes nothing, with these
  * exceptions: {@link LockUnavailable} and {@link LocksUnavailable} can mean that a waiting hold has left the queue,
  * {@link QuotaReached} that a lock with very many holders was taken from some of them, and {@link NameInUse} is stored.
+ * A refused {@link Command.AcquireTimed} uses up its name, and any request for a lock ends a hold whose time is over.
  */
 public sealed interface Outcome {
 

@@ -22,7 +22,8 @@ import java.util.Optional;
  *
  * @param level the feature level that a node needs to read the command. Everything before the command reads the same
  *     at every level
- * @param at wall-clock time in milliseconds at the node that received the request, for people only
+ * @param at wall-clock time in milliseconds at the node that received the request. Holds with an end time
+ *     depend on it; the order of events never does
  */
 record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
 
@@ -49,6 +50,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());
             case Command.UseNames use -> FeatureLevel.LEVEL_12;
+            case Command.OfTimedHold timed -> FeatureLevel.LEVEL_12;
             case Command other -> FeatureLevel.FIRST;
         };
     }
@@ -153,6 +155,7 @@ record CommandEnvelope(int level, RequestId id, Instant at, Command command) {
         private static boolean isOfPresident(Command command) {
             return command instanceof Command.ExpireSession
                     || command instanceof Command.LiftDelay
+                    || command instanceof Command.ExpireHolds
                     || command instanceof Command.SetMemoryLimit
                     || command instanceof Command.KeepEvents
                     || command instanceof Command.ArchiveReached;

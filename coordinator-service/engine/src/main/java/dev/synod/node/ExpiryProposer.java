@@ -21,6 +21,7 @@ final class ExpiryProposer {
     private final NodeClock clock;
     private final long heartbeat;
     private int ending;
+    private boolean isExpiringHolds;
     /** From each heartbeat until all that has expired is proposed. */
     private boolean mayHaveExpired;
 
@@ -37,11 +38,24 @@ final class ExpiryProposer {
         mayHaveExpired = true;
     }
 
+    /** Frees the locks of holds whose end time is over: others may wait for them, or nobody may ever ask again. */
+    private void proposeEndOfHolds(long now) {
+        if (expirations.isCounting() && !isExpiringHolds && state.whole().hasHoldsToExpire(clock.wall())) {
+            isExpiringHolds = true;
+            var outcome = new CompletableFuture<Answer<Outcome>>();
+            commands.submitOwn(new Command.ExpireHolds(), clock.wall(), now, outcome);
+            var unused = outcome.thenAccept(answer -> isExpiringHolds = false);
+        }
+    }
+
     boolean isDue() {
         return mayHaveExpired && ending < MOST_ENDING;
     }
 
     void proposeDue(long now) {
+        if (isDue()) {
+            proposeEndOfHolds(now);
+        }
         while (isDue()) {
             var next = expirations.takeExpired(now);
             mayHaveExpired = next.isPresent();

@@ -60,7 +60,9 @@ public final class ApiMapper {
                 held.map(grant -> grant.position().number()),
                 held.map(HoldView.State.Held::at),
                 queuePosition(hold.state()),
-                unlessEmpty(hold.context()));
+                unlessEmpty(hold.context()),
+                hold.end().map(HoldView.End::at),
+                hold.end().map(HoldView.End::isReleased));
     }
 
     public static MultiHold multiHold(MultiHoldView hold) {

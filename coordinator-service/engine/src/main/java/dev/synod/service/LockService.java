@@ -69,6 +69,7 @@ public final class LockService {
         var mode = fields.mode("", body.mode(), body.permits());
         var lockDelay = fields.duration("lockDelay", body.lockDelay(), DurationLimits.LOCK_DELAY);
         var wait = fields.duration("wait", body.waitAtMost(), DurationLimits.WAIT);
+        var keepFor = keepFor(fields, body, lockDelay.isZero() && wait.isZero());
         fields.check();
         var target = new HoldTarget.OfLock(lockName.orElseThrow(), holdName.orElseThrow());
         var terms = new LockAcquisition.Terms(
@@ -76,15 +77,29 @@ public final class LockService {
                 List.of(new Share(target.lock(), mode.orElseThrow())),
                 waiting(body.queue(), wait),
                 newAttempt());
-        var command = new Command.Acquire(
-                target.lock(),
-                target.hold(),
-                terms.session().owner(),
-                mode.orElseThrow(),
-                lockDelay,
-                terms.waiting(),
-                terms.attempt());
+        Command command = keepFor.isPresent() && terms.session().owner() instanceof Command.Owner.InSession(var id)
+                ? new Command.AcquireTimed(target.lock(), target.hold(), id, keepFor.get())
+                : new Command.Acquire(
+                        target.lock(),
+                        target.hold(),
+                        terms.session().owner(),
+                        mode.orElseThrow(),
+                        lockDelay,
+                        terms.waiting(),
+                        terms.attempt());
         return new LockAcquisition<>(node, target, terms, request).acquire(command, wait);
+    }
+
+    private static Optional<Duration> keepFor(RequestValidation fields, HoldRequest body, boolean hasNoOtherTime) {
+        if (body.keepFor().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isPlain = body.mode().orElse("exclusive").equals("exclusive") && !body.queue().orElse(false);
+        if (body.session().isEmpty() || !isPlain || !hasNoOtherTime) {
+            fields.reject("keepFor", "is allowed only with session and mode exclusive, and without wait, queue and"
+                    + " lockDelay");
+        }
+        return Optional.of(fields.duration("keepFor", body.keepFor(), DurationLimits.KEEP_FOR));
     }
 
     /** Acquires several locks at once, all or none. */
@@ -179,6 +194,24 @@ public final class LockService {
             String lock, String hold, Optional<String> fencingToken, RequestContext request) {
         var fields = new RequestValidation();
         return release(target(fields, lock, hold), fencingToken, fields, request);
+    }
+
+    /**
+     * The release of a hold with an end time.
+     *
+     * @param keepFor the lock stays taken until so long after the grant
+     */
+    public record Shortening(Optional<String> fencingToken, String keepFor) {}
+
+    public Deferred<Result<Result.Done>> shorten(String lock, String hold, Shortening asked, RequestContext request) {
+        var fields = new RequestValidation();
+        var lockName = fields.read("lock", lock, LockName::new);
+        var holdName = fields.read("hold", hold, HoldName::new);
+        var token = fields.fencingToken(asked.fencingToken());
+        var time = fields.duration("keepFor", Optional.of(asked.keepFor()), DurationLimits.KEEP_FOR);
+        fields.check();
+        return node.beginCommand(
+                new Command.ShortenHold(lockName.orElseThrow(), holdName.orElseThrow(), token, time), request);
     }
 
     public Deferred<Result<Result.Done>> releaseAll(
@@ -301,13 +334,12 @@ public final class LockService {
             if (seen.isOfBackup()) {
                 return new Result.Failed<>(Problems.sessionOfBackup(hold.session()), position);
             }
+            var remedy = hold.body() instanceof Hold one && one.keptUntil().isPresent()
+                    ? "This hold has an end time. To extend it, repeat its request with a longer keepFor."
+                    : "This hold belongs to session " + hold.session() + ". Renew that instead.";
             return seen.ownsSession()
                     ? new Result.Ok<>(hold.body(), position)
-                    : new Result.Failed<>(
-                            Problems.of(
-                                    ProblemType.HOLD_CONFLICT,
-                                    "This hold belongs to session " + hold.session() + ". Renew that instead."),
-                            position);
+                    : new Result.Failed<>(Problems.of(ProblemType.HOLD_CONFLICT, remedy), position);
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.service;
 
 import dev.synod.api.DurationText;
+import dev.synod.api.HoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.Problem.FieldError;
 import dev.synod.api.SessionInRequest;
@@ -160,6 +161,10 @@ public final class RequestValidation {
 
         /** How long nobody gets a lock after its holder's session has expired. */
         public static final DurationLimits LOCK_DELAY = WAIT;
+
+        /** How long a hold with an end time lasts. */
+        public static final DurationLimits KEEP_FOR =
+                new DurationLimits(Duration.ZERO, HoldRequest.LONGEST_KEPT, Duration.ZERO);
 
         Duration read(String text) {
             Duration duration = DurationText.parse(text);

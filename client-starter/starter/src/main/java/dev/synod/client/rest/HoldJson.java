@@ -37,6 +37,7 @@ final class HoldJson {
         request.permits().ifPresent(permits -> name("permits", json).append(permits));
         addText("lockDelay", request.lockDelay(), json);
         addText("wait", request.waitAtMost(), json);
+        addText("keepFor", request.keepFor(), json);
         request.queue().ifPresent(queue -> name("queue", json).append(queue));
         request.open().ifPresent(open -> name("open", json).append(others.apply(open)));
         return json.append('}').toString();
@@ -79,6 +80,8 @@ final class HoldJson {
         private Optional<Instant> grantedAt = Optional.empty();
         private Optional<Integer> queuePosition = Optional.empty();
         private Optional<CausalContext> context = Optional.empty();
+        private Optional<Instant> keptUntil = Optional.empty();
+        private Optional<Boolean> released = Optional.empty();
 
         void read(String name, JsonParser in) {
             switch (name) {
@@ -92,6 +95,8 @@ final class HoldJson {
                 case "grantedAt" -> grantedAt = Optional.of(instant(in.getString()));
                 case "queuePosition" -> queuePosition = Optional.of(in.getIntValue());
                 case "context" -> context = Optional.of(CausalContext.parse(in.getString()));
+                case "keptUntil" -> keptUntil = Optional.of(instant(in.getString()));
+                case "released" -> released = Optional.of(in.getBooleanValue());
                 default -> {} // a field of a newer server
             }
         }
@@ -107,7 +112,9 @@ final class HoldJson {
                     grantedPosition,
                     grantedAt,
                     queuePosition,
-                    context);
+                    context,
+                    keptUntil,
+                    released);
         }
     }
 

@@ -19,6 +19,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.AbandonRun;
 import dev.synod.coordination.Command.Acquire;
 import dev.synod.coordination.Command.AcquireMany;
+import dev.synod.coordination.Command.AcquireTimed;
 import dev.synod.coordination.Command.ArchiveReached;
 import dev.synod.coordination.Command.BreakLock;
 import dev.synod.coordination.Command.ByCaller;
@@ -27,6 +28,7 @@ import dev.synod.coordination.Command.CloseSession;
 import dev.synod.coordination.Command.DeleteJob;
 import dev.synod.coordination.Command.DeleteTopic;
 import dev.synod.coordination.Command.EnterElection;
+import dev.synod.coordination.Command.ExpireHolds;
 import dev.synod.coordination.Command.ExpireSession;
 import dev.synod.coordination.Command.FinishRun;
 import dev.synod.coordination.Command.Forced;
@@ -36,6 +38,7 @@ import dev.synod.coordination.Command.LeaveMany;
 import dev.synod.coordination.Command.LeaveQueue;
 import dev.synod.coordination.Command.LiftDelay;
 import dev.synod.coordination.Command.NoteAdminRequest;
+import dev.synod.coordination.Command.OfTimedHold;
 import dev.synod.coordination.Command.OpenSession;
 import dev.synod.coordination.Command.Overlap;
 import dev.synod.coordination.Command.Owner;
@@ -47,6 +50,7 @@ import dev.synod.coordination.Command.ReleaseMany;
 import dev.synod.coordination.Command.ResumeJob;
 import dev.synod.coordination.Command.Rewind;
 import dev.synod.coordination.Command.SetMemoryLimit;
+import dev.synod.coordination.Command.ShortenHold;
 import dev.synod.coordination.Command.TransferLead;
 import dev.synod.coordination.Command.UseNames;
 import dev.synod.coordination.Command.WithContext;
@@ -107,6 +111,9 @@ public final class CommandCodec {
     private static final int RESUME_JOB = 30;
     private static final int WITH_SESSION = 31;
     private static final int BREAK_LOCK_WITH_TOKEN = 32;
+    private static final int ACQUIRE_TIMED = 33;
+    private static final int SHORTEN_HOLD = 34;
+    private static final int EXPIRE_HOLDS = 35;
     private static final int USE_NAMES = 40;
     private static final int ABANDON_RUN = 50;
 
@@ -129,23 +136,18 @@ public final class CommandCodec {
             case ExpireSession(var session) -> Parts.write(session, out.tag(EXPIRE_SESSION));
             case Acquire acquire -> write(acquire, out);
             case Release(var lock, var hold, var token) ->
-                out.tag(RELEASE)
-                        .text(lock.text())
-                        .text(hold.text())
-                        .optional(token, (writer, present) -> writer.number(present.number()));
+                write(token, out.tag(RELEASE).text(lock.text()).text(hold.text()));
             case LeaveQueue(var lock, var hold, var attempt) ->
                 out.tag(LEAVE_QUEUE).text(lock.text()).text(hold.text()).bits(attempt.number());
             case BreakLock breaking -> write(breaking, out);
             case LiftDelay(var lock, var since) -> out.tag(LIFT_DELAY).text(lock.text()).number(since.number());
+            case OfTimedHold timed -> writeTimed(timed, out);
             case EnterElection enter -> write(enter, out);
             case Withdraw(var election, var candidate) ->
                 out.tag(WITHDRAW).text(election.text()).text(candidate.text());
             case TransferLead(var election, var to) -> out.tag(TRANSFER_LEAD).text(election.text()).text(to.text());
             case AcquireMany acquire -> write(acquire, out);
-            case ReleaseMany(var hold, var token) ->
-                out.tag(RELEASE_MANY)
-                        .text(hold.text())
-                        .optional(token, (writer, present) -> writer.number(present.number()));
+            case ReleaseMany(var hold, var token) -> write(token, out.tag(RELEASE_MANY).text(hold.text()));
             case LeaveMany(var hold, var attempt) -> out.tag(LEAVE_MANY).text(hold.text()).bits(attempt.number());
             case ClaimRun claim -> write(claim, out);
             case AbandonRun(var job, var firing, var token) ->
@@ -210,6 +212,11 @@ public final class CommandCodec {
             case BREAK_LOCK -> new BreakLock(lock(in));
             case BREAK_LOCK_WITH_TOKEN -> new BreakLock(lock(in), Optional.of(new FencingToken(in.number())));
             case LIFT_DELAY -> new LiftDelay(lock(in), position(in));
+            case ACQUIRE_TIMED -> new AcquireTimed(lock(in), hold(in), session(in), in.duration());
+            case SHORTEN_HOLD ->
+                new ShortenHold(
+                        lock(in), hold(in), in.optional(reader -> new FencingToken(reader.number())), in.duration());
+            case EXPIRE_HOLDS -> new ExpireHolds();
             case ENTER_ELECTION -> new EnterElection(election(in), candidate(in), owner(in), in.text(), in.integer());
             case WITHDRAW -> new Withdraw(election(in), candidate(in));
             case TRANSFER_LEAD -> new TransferLead(election(in), candidate(in));
@@ -269,6 +276,22 @@ public final class CommandCodec {
             case 1 -> Rewind.ALLOWED;
             default -> throw Reader.malformed("rewind must be 0 or 1, not " + kind);
         };
+    }
+
+    private static void writeTimed(OfTimedHold command, Writer out) {
+        switch (command) {
+            case AcquireTimed(var lock, var hold, var session, var keepFor) -> {
+                Parts.write(session, out.tag(ACQUIRE_TIMED).text(lock.text()).text(hold.text()));
+                out.duration(keepFor);
+            }
+            case ShortenHold(var lock, var hold, var token, var keepFor) ->
+                write(token, out.tag(SHORTEN_HOLD).text(lock.text()).text(hold.text())).duration(keepFor);
+            case ExpireHolds() -> out.tag(EXPIRE_HOLDS);
+        }
+    }
+
+    private static Writer write(Optional<FencingToken> token, Writer out) {
+        return out.optional(token, (writer, present) -> writer.number(present.number()));
     }
 
     private static void write(BreakLock breaking, Writer out) {

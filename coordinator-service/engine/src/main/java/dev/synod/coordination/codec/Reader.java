@@ -53,6 +53,15 @@ public final class Reader {
         return readByte() & 0xFF;
     }
 
+    /** Reads a tag that is 1 for yes, and 0 for no. */
+    public boolean flag(String of) {
+        return switch (tag()) {
+            case 0 -> false;
+            case 1 -> true;
+            default -> throw malformed("a tag for " + of + " that is not 0 or 1");
+        };
+    }
+
     public long number() {
         long number = 0;
         for (int shift = 0; shift < 63; shift += 7) {

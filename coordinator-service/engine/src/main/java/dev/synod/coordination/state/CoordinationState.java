@@ -91,7 +91,7 @@ public final class CoordinationState {
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
         names = new NameTable(sessions);
-        sections = List.of(names, sessions.beginning());
+        sections = List.of(names, sessions.beginning(), locks.timed());
         codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
     }
 
@@ -104,7 +104,8 @@ public final class CoordinationState {
      * Applies a command.
      *
      * @param position the command's position, after that of every earlier command; decrees without a command leave gaps
-     * @param at wall-clock time of the decree; it decides only what is old enough to be forgotten
+     * @param at wall-clock time of the decree; it decides only the end times of holds, and what is old enough to be
+     *     forgotten
      */
     public ApplyResult apply(Position position, Instant at, Command command, Rules rules) {
         wall = at;
@@ -175,6 +176,7 @@ public final class CoordinationState {
             case Command.LeaveQueue leave -> locks.leaveQueue(leave, transition);
             case Command.BreakLock breaking -> locks.breakLock(breaking, transition);
             case Command.LiftDelay lift -> locks.liftDelay(lift, transition);
+            case Command.OfTimedHold timed -> locks.timed().apply(timed, transition);
             case Command.EnterElection enter -> elections.enter(enter, transition);
             case Command.Withdraw withdraw -> elections.withdraw(withdraw, transition);
             case Command.TransferLead transfer -> elections.transfer(transfer, transition);
@@ -286,6 +288,11 @@ public final class CoordinationState {
 
     public LockView lock(LockName name) {
         return locks.findOrNew(name).seen();
+    }
+
+    /** Returns whether the end time of any hold is over. {@link Command.ExpireHolds} then has something to do. */
+    public boolean hasHoldsToExpire(Instant now) {
+        return locks.timed().isAnyOver(now);
     }
 
     /** Returns the valid tokens of a lock: not those of the backup's sessions. */

@@ -27,6 +27,7 @@ final class EntrySizes {
     private static final int KEY = 90;
     private static final int PURPOSE = 60;
     private static final int HOLD = 325;
+    private static final int TIMED = 100;
     private static final int LOCK = 190;
     private static final int SEVERAL = 200;
     private static final int PART = 32;
@@ -61,6 +62,11 @@ final class EntrySizes {
 
     static long hold(HoldName hold) {
         return HOLD + NAME + sizeOfName(hold.text());
+    }
+
+    /** Returns how much more a hold takes if it has an end time, and this stand-in for its session. */
+    static long timed(SessionEntry standIn) {
+        return TIMED + standIn.size();
     }
 
     static long lock(LockName lock) {

@@ -10,6 +10,7 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.state.LockEntry.LockPlace;
 import dev.synod.coordination.state.SessionEntry.SessionPurpose;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A hold as it was requested. Its {@link LockPlace} says whether it has the lock. */
 record HoldEntry(HoldKey key, SessionEntry session, LockMode mode, Duration lockDelay) {
@@ -38,6 +39,10 @@ record HoldEntry(HoldKey key, SessionEntry session, LockMode mode, Duration lock
     }
 
     HoldView seen(HoldView.State state, CausalContext context) {
-        return new HoldView(key.lock(), key.hold(), session.id(), mode, state, context);
+        return seen(state, context, Optional.empty());
+    }
+
+    HoldView seen(HoldView.State state, CausalContext context, Optional<HoldView.End> end) {
+        return new HoldView(key.lock(), key.hold(), session.id(), mode, state, context, end);
     }
 }

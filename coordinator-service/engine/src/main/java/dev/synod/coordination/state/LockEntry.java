@@ -38,6 +38,7 @@ final class LockEntry {
 
     private final LockQueue queue = new LockQueue();
     private Optional<Delay> delay = Optional.empty();
+    private Optional<HoldView.End> end = Optional.empty();
     private Position newestGrant = Position.ZERO;
     private CausalContext left = CausalContext.EMPTY;
 
@@ -76,6 +77,15 @@ final class LockEntry {
 
     Optional<Delay> delay() {
         return delay;
+    }
+
+    /** Returns the end time of its only holder, if that is one of the {@link TimedHolds}. */
+    Optional<HoldView.End> end() {
+        return end;
+    }
+
+    void endAt(Optional<HoldView.End> time) {
+        end = time;
     }
 
     Position newestGrant() {
@@ -154,7 +164,7 @@ final class LockEntry {
         return holders.values().iterator().next();
     }
 
-    private void put(LockPlace.Holder holder) {
+    void put(LockPlace.Holder holder) {
         holders = SmallMaps.with(holders, holder.entry().key().hold(), holder);
     }
 
@@ -209,7 +219,7 @@ final class LockEntry {
     }
 
     private HoldView seen(LockPlace.Holder holder) {
-        return holder.entry().seen(holder.state(), holder.context().orElse(left));
+        return holder.entry().seen(holder.state(), holder.context().orElse(left), end);
     }
 
     /** Returns the first {@code limit} holders. */
@@ -238,8 +248,9 @@ final class LockEntry {
 
     void write(HoldNumbers holds, Writer out) {
         out.text(name.text()).number(newestGrant.number()).optional(delay, Delay::write);
-        out.number(holders.size());
-        holders.values().forEach(holder -> holder.write(out.number(holds.numberOf(holder.entry()))));
+        Collection<LockPlace.Holder> ofSessions = end.isPresent() ? List.of() : holders.values();
+        out.number(ofSessions.size());
+        ofSessions.forEach(holder -> holder.write(out.number(holds.numberOf(holder.entry()))));
         out.number(queue.length());
         queue.all().forEach(waiter -> waiter.write(out.number(holds.numberOf(waiter.entry()))));
     }

@@ -53,6 +53,7 @@ final class LockTable {
     /** What the last holders knew, of locks that are no longer stored. */
     private final ReleaseContexts<LockName> left;
     private final HolderContexts contexts;
+    private final TimedHolds timed;
 
     private int holds;
 
@@ -61,6 +62,7 @@ final class LockTable {
         this.sessions = sessions;
         many = new MultiHoldTable(sessions.meter());
         contexts = new HolderContexts(sessions.meter());
+        timed = new TimedHolds(sessions, this);
         left = new ReleaseContexts<>(quotas.events().released(), sessions.meter());
     }
 
@@ -86,7 +88,12 @@ final class LockTable {
         return many;
     }
 
+    TimedHolds timed() {
+        return timed;
+    }
+
     Supplier<Outcome> acquire(Acquire asked, Transition transition) {
+        timed.endIfOver(asked.lock(), transition);
         if (asked.owner() instanceof Owner.InSession(var id)) {
             Optional<SessionEntry> session = sessions.find(id);
             if (session.isEmpty()) {
@@ -108,6 +115,7 @@ final class LockTable {
         }
         Optional<String> difference = many.whole(before.entry().key())
                 .map(whole -> before.entry().key() + " is part of a hold of several locks")
+                .or(() -> Optional.of(before.entry().key()).filter(timed::has).map(key -> key + " has an end time"))
                 .or(() -> RequestConflicts.of(asked, before.entry()));
         if (difference.isPresent()) {
             return () -> new Outcome.Conflict(difference.get());
@@ -193,6 +201,11 @@ final class LockTable {
     /** Stores a hold. The caller then grants it or adds it to the queue. */
     void enter(HoldEntry entry, LockEntry lock) {
         entry.session().add(entry.key());
+        store(entry, lock);
+    }
+
+    /** The same for a hold that its session does not own. */
+    void store(HoldEntry entry, LockEntry lock) {
         put(lock);
         sessions.meter().grow(EntrySizes.hold(entry.key().hold()));
         holds++;
@@ -208,12 +221,16 @@ final class LockTable {
 
     /** Grants a lock. The holder's session learns what the earlier holders knew when they released it. */
     void grant(HoldEntry entry, LockEntry lock, Transition transition) {
+        grant(entry, entry.session(), lock, transition);
+    }
+
+    void grant(HoldEntry entry, SessionEntry to, LockEntry lock, Transition transition) {
         transition.granted();
         sessions.meter().work(1);
-        leave(lock, sessions.handedOn(lock.left(), entry.session()));
+        leave(lock, sessions.handedOn(lock.left(), to));
         lock.grant(entry, transition);
         contexts.granted(lock, entry);
-        ClusterEvents.hold("lock.granted", lock.seen(entry.key().hold()).orElseThrow(), entry.session(), transition);
+        ClusterEvents.hold("lock.granted", lock.seen(entry.key().hold()).orElseThrow(), to, transition);
     }
 
     /** Stores what the earlier holders of a lock knew. */
@@ -230,7 +247,7 @@ final class LockTable {
     Supplier<Outcome> release(Release asked, Transition transition) {
         Optional<LockPlace> place = findSingle(new HoldKey(asked.lock(), asked.hold()));
         if (place.isPresent()) {
-            transition.concern(place.get().entry().session());
+            transition.concern(timed.sessionOf(place.get().entry()));
             boolean stale = asked.token().isPresent()
                     && !(place.get() instanceof Holder holder && holder.state().token().equals(asked.token().get()));
             if (stale) {
@@ -306,7 +323,7 @@ final class LockTable {
             forget(whole, transition);
             for (MultiHoldEntry.Part part : whole.parts()) {
                 whole.session().remove(part.key());
-                remove(part.key(), reason, transition);
+                remove(part.key(), whole.session(), reason, transition);
             }
         }
     }
@@ -320,6 +337,10 @@ final class LockTable {
 
     /** Removes a hold. Its session cannot use the name again. A hold with its own session can be created again. */
     private void useUp(HoldEntry entry, EndReason reason, Transition transition) {
+        if (timed.has(entry.key())) {
+            timed.end(findOrNew(entry.key().lock()), reason, transition);
+            return;
+        }
         if (!entry.ownsSession()) {
             entry.session().usedUp().add(entry.key());
         }
@@ -332,14 +353,14 @@ final class LockTable {
             transition.end(entry.session(), reason);
         } else {
             entry.session().remove(entry.key());
-            remove(entry.key(), reason, transition);
+            remove(entry.key(), entry.session(), reason, transition);
         }
     }
 
-    private LockPlace remove(HoldKey key, EndReason reason, Transition transition) {
+    LockPlace remove(HoldKey key, SessionEntry of, EndReason reason, Transition transition) {
         LockEntry lock = find(key.lock()).orElseThrow();
         LockPlace place = lock.find(key.hold()).orElseThrow();
-        tellOfEnd(lock.seen(key.hold()).orElseThrow(), reason, place.entry().session(), transition);
+        tellOfEnd(lock.seen(key.hold()).orElseThrow(), reason, of, transition);
         if (place instanceof Holder holder) {
             transition.lose(lock, holder);
             contexts.removed(holder);
@@ -381,8 +402,8 @@ final class LockTable {
         for (HoldKey key : session.holds()) {
             many.whole(key).ifPresent(whole -> forget(whole, transition));
             boolean isBroken = reason == EndReason.BROKEN && owned.contains(key);
-            LockPlace place =
-                    remove(key, reason == EndReason.BROKEN && !isBroken ? EndReason.CLOSED : reason, transition);
+            LockPlace place = remove(
+                    key, session, reason == EndReason.BROKEN && !isBroken ? EndReason.CLOSED : reason, transition);
             boolean delayed = reason == EndReason.EXPIRED
                     && place instanceof Holder
                     && place.entry().lockDelay().isPositive();

@@ -39,6 +39,7 @@ final class MultiLocks {
     }
 
     Supplier<Outcome> acquire(AcquireMany asked, Transition transition) {
+        asked.locks().forEach(share -> locks.timed().endIfOver(share.lock(), transition));
         if (asked.owner() instanceof Owner.InSession(var id)) {
             Optional<SessionEntry> session = sessions.find(id);
             if (session.isEmpty()) {

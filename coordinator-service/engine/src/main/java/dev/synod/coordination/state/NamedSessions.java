@@ -21,6 +21,9 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             case Command.Acquire(var lock, var hold, var owner, var mode, var delay, var waiting, var attempt) ->
                 named(owner, heldBy(lock, hold).filter(session -> session.isOwnOf(new HoldKey(lock, hold))));
             case Command.Release release -> heldBy(release.lock(), release.hold());
+            case Command.AcquireTimed acquire -> locks.timed().asker(acquire);
+            case Command.ShortenHold shorten -> heldBy(shorten.lock(), shorten.hold());
+            case Command.ExpireHolds expire -> Optional.empty();
             case Command.EnterElection(var election, var candidate, var owner, var value, int priority) ->
                 named(owner, elections.sessionOf(election, candidate)
                         .filter(session -> session.isOwnOf(new CandidateKey(election, candidate))));
@@ -113,6 +116,11 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         if (!sessions.hasAnyOfBackup() || command instanceof Command.ByCaller || transition.isForced()) {
             return Optional.empty();
         }
+        if (command instanceof Command.ShortenHold
+                || (command instanceof Command.Release release
+                        && locks.timed().has(new HoldKey(release.lock(), release.hold())))) {
+            return Optional.empty(); // no session's end frees a hold with an end time, so its holder must be able to
+        }
         return by(command).map(SessionEntry::id).filter(sessions::isOfBackup).map(session -> {
             if (command instanceof Command.FinishRun) {
                 return new Outcome.StaleToken(Optional.empty());
@@ -142,6 +150,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
     /** Returns whether a command names a session to add something to it. */
     private static boolean isUse(Command command) {
         return command instanceof Command.Creates
+                || command instanceof Command.AcquireTimed
                 || command instanceof Command.ClaimRun
                 || command instanceof Command.UseNames
                 || command instanceof Command.Publish;
@@ -164,6 +173,6 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
     }
 
     private Optional<SessionEntry> heldBy(LockName lock, HoldName hold) {
-        return locks.findSingle(new HoldKey(lock, hold)).map(place -> place.entry().session());
+        return locks.findSingle(new HoldKey(lock, hold)).map(place -> locks.timed().sessionOf(place.entry()));
     }
 }

@@ -14,7 +14,8 @@ record StateChecker(SessionTable sessions, LockTable locks, ElectionTable electi
 
     void check() {
         locks.many().check(sessions);
-        int holds = 0;
+        locks.timed().check();
+        int holds = locks.timed().count();
         int candidacies = 0;
         for (SessionEntry session : sessions.all()) {
             holds += session.holds().size();

@@ -99,11 +99,7 @@ record TablesCodec(
         boolean hasContexts = version == WITH_CONTEXTS;
         if (version >= WITH_CREATORS) {
             readCreators(in, version);
-            hasContexts = switch (in.tag()) {
-                case 0 -> false;
-                case 1 -> true;
-                default -> throw Reader.malformed("a tag for the holders' contexts that is not 0 or 1");
-            };
+            hasContexts = in.flag("the holders' contexts");
         }
         if (hasContexts) {
             locks.contexts().read(locks.all(), in);

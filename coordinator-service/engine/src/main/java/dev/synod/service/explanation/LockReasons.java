@@ -129,6 +129,9 @@ public final class LockReasons {
 
     private String heldBy(HoldView holder) {
         var state = (HoldView.State.Held) holder.state();
+        if (holder.end().isPresent()) {
+            return keptBy(holder, state, holder.end().get());
+        }
         add(
                 "held",
                 session(holder) + " has held it since " + viewer.at(state.at()) + ", as hold " + holder.hold()
@@ -136,6 +139,29 @@ public final class LockReasons {
                 "Wait until it is released, or take it from its holder: " + Remedies.breakLock(name),
                 viewer.about(holder.session()));
         return session(holder) + " has held it for " + viewer.since(state.at()) + ".";
+    }
+
+    private String keptBy(HoldView holder, HoldView.State.Held state, HoldView.End end) {
+        var got = session(holder) + " got it at " + viewer.at(state.at()) + ", as hold " + holder.hold()
+                + " with fencing token " + state.token() + ".";
+        var until = viewer.at(end.at());
+        if (end.isReleased()) {
+            add(
+                    "kept-after-release",
+                    got + " It has released it, but keeps it taken until " + until + ", as ShedLock's lockAtLeastFor"
+                            + " does.",
+                    "Wait until then, or free it: " + Remedies.breakLock(name));
+            return session(holder) + " is done with it, and keeps it taken until " + until + ".";
+        }
+        boolean isOpen = facts.isHolderOpen();
+        add(
+                "held-until",
+                got + " It has it until it releases it, or until " + until + ", as with ShedLock's lockAtMostFor."
+                        + (isOpen ? "" : " Its session has ended, but its process may still be at work."),
+                "Wait until then. If its process is gone, free it: " + Remedies.breakLock(name),
+                viewer.about(holder.session()).filter(session -> isOpen));
+        return session(holder) + " has held it for " + viewer.since(state.at()) + ", and may keep it until " + until
+                + ".";
     }
 
     private String read() {
@@ -190,7 +216,7 @@ public final class LockReasons {
     private void addSilent(List<SilentSession> silent) {
         for (var session : silent) {
             lock.holders().stream()
-                    .filter(holder -> holder.session().equals(session.session()))
+                    .filter(holder -> holder.session().equals(session.session()) && holder.end().isEmpty())
                     .findFirst()
                     .ifPresent(holder -> add(
                             "holder-silent",
@@ -285,8 +311,9 @@ public final class LockReasons {
                                 + ".");
                 case "lock.expired" -> add(
                         "holder-expired",
-                        who + " lost the lock at " + when + ": its session expired, because it sent no keep-alive in"
-                                + " time.");
+                        who + " lost the lock at " + when + (facts.hasTimeRunOut()
+                                ? ": its end time was over before it released it."
+                                : ": its session expired, because it sent no keep-alive in time."));
                 default -> {
                     if (lock.holders().isEmpty()) {
                         add("released", who + " released it at " + when + ".");
@@ -296,7 +323,7 @@ public final class LockReasons {
         }));
     }
 
-    private static Optional<HoldView> holdOf(StampedEvent event) {
+    static Optional<HoldView> holdOf(StampedEvent event) {
         return ClusterNews.change(event) instanceof EventContent.OfHold(var hold)
                 ? Optional.of(hold)
                 : Optional.empty();

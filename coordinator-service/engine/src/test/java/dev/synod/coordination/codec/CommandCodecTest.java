@@ -78,7 +78,7 @@ class CommandCodecTest {
 
     /** The bytes of each kind of command. They show that a format has changed, which must not happen by accident. */
     static Stream<Golden> golden() {
-        return Stream.of(ofOneLockOrElection(), ofManyLocksAndRuns(), ofEvents(), ofForce()).flatMap(golden -> golden);
+        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofEvents(), ofForce()).flatMap(golden -> golden);
     }
 
     private static Stream<Golden> ofEvents() {
@@ -109,6 +109,18 @@ class CommandCodecTest {
                         new Command.WithContext(
                                 CausalContext.parse("lamport=45;a@1=17,synod=3"), new Command.Withdraw(REPORTS, X)),
                         "01 11 2d 02 03 614031 11 05 73796e6f64 03 0a 07 7265706f727473 01 78"));
+    }
+
+    private static Stream<Golden> ofTimedHolds() {
+        return Stream.of(
+                new Golden(
+                        new Command.AcquireTimed(LEDGER, A1, SESSION, Duration.ofSeconds(30)),
+                        "01 21 06 6c6564676572 02 6131 09 62696c6c696e672d30 9208 1e 00"),
+                new Golden(
+                        new Command.ShortenHold(
+                                LEDGER, A1, Optional.of(new FencingToken(1077)), Duration.ofSeconds(30)),
+                        "01 22 06 6c6564676572 02 6131 01 b508 1e 00"),
+                new Golden(new Command.ExpireHolds(), "01 23"));
     }
 
     private static Stream<Golden> ofOneLockOrElection() {
@@ -314,7 +326,7 @@ class CommandCodecTest {
                     Arguments.of("", "bytes missing"),
                     Arguments.of("01", "bytes missing"),
                     Arguments.of("02 0a 07 7265706f727473 01 78", "version 2"),
-                    Arguments.of("01 21", "no command has the number 33"),
+                    Arguments.of("01 7f", "no command has the number 127"),
                     Arguments.of("01 1f 01 70 01 00 00 01 01 6b 1f", "kind 31 within one of kind 31"),
                     Arguments.of("01 1f 01 70 01 00 00 00 06 01 6c 01 61 0000000000000001", "cannot open its session"),
                     Arguments.of("01 1f 01 70 01 00 00 01 01 6b 07 01 6c", "cannot open its session"),

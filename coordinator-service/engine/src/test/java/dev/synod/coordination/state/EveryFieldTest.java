@@ -28,11 +28,14 @@ class EveryFieldTest {
     private static final int STEPS = 300;
 
     /** What a session held when it ended is told by events of their own, so that these are never told with it. */
-    private static final Set<String> EMPTY_IN_EVENTS = Set.of("SessionView.holds", "SessionView.candidacies");
+    private static final Set<String> EMPTY_IN_EVENTS =
+            Set.of("SessionView.holds", "SessionView.candidacies", "HoldView.end");
 
     @Test
     void comesBackWithTheValueThatItHad() {
         var likeness = new Likeness();
+        var unused = new CoordinationState();
+        assertThat(likeness.differences(unused, CoordinationState.read(ByteBuffer.wrap(unused.write())))).isEmpty();
         for (long seed = 1; seed <= SEEDS; seed++) {
             var history = new RandomHistory(seed);
             for (int step = 0; step < STEPS; step += 5) {

@@ -69,6 +69,8 @@ final class HeapMeasurement {
         kinds.put("lock with a session of its own", (all, i) ->
                 all.say(Ask.of("invoices-2026-" + i, "worker-1").command()));
         kinds.put("lock", (all, i) -> all.say(Ask.of("invoices-2026-" + i, "worker-1").in(all.session(i)).command()));
+        kinds.put("lock with an end time", (all, i) -> all.say(new Command.AcquireTimed(
+                new LockName("invoices-2026-" + i), new HoldName("worker-1"), all.session(i), Duration.ofDays(1))));
         kinds.put("waiting hold", (all, i) -> all.say(Ask.of("l" + i % 50, "w" + i).in(all.session(i)).queued()
                 .command()));
         kinds.put("shared hold", (all, i) -> all.say(Ask.of("l", "reader-" + i).in(all.session(i)).shared().command()));

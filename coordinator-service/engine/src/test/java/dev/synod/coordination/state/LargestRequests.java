@@ -26,6 +26,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -63,7 +64,8 @@ final class LargestRequests {
         SESSIONS_THAT_KNOW_RETIRED_PROCESSES(all -> all.sayKnowingRetired(opening("p"))),
         KEYS_OF_DELETED_TOPICS(LargestRequests::publishAndDelete),
         CURSORS(LargestRequests::putCursors),
-        ADMIN_REQUESTS(LargestRequests::askForMember);
+        ADMIN_REQUESTS(LargestRequests::askForMember),
+        HOLDS_WITH_AN_END_TIME(LargestRequests::keepHold);
 
         private final Consumer<LargestRequests> round;
 
@@ -187,6 +189,18 @@ final class LargestRequests {
         var opened = new SessionId(open.process(), new Position(slot));
         force(new Command.BreakLock(lock));
         say(new Command.CloseSession(opened));
+    }
+
+    private void keepHold() {
+        if (rules == Rules.LEVEL_11) {
+            return; // it has no such commands
+        }
+        var asked = new Command.AcquireTimed(
+                new LockName(name()), new HoldName(name()), open(name()), Duration.ofDays(1));
+        say(asked);
+        say(new Command.ShortenHold(asked.lock(), asked.hold(), Optional.empty(), asked.keepFor()));
+        say(new Command.CloseSession(asked.session()));
+        say(new Command.ExpireHolds());
     }
 
     private void shareSeveral() {

@@ -43,7 +43,7 @@ class MemoryTest {
         List<String> lines = run("-Xmx512m", HeapMeasurement.class, "5000");
 
         System.out.println("bytes on the heap, after reading, and counted:\n" + String.join("\n", lines));
-        assertThat(lines).hasSize(27).allSatisfy(line -> {
+        assertThat(lines).hasSize(28).allSatisfy(line -> {
             long[] bytes = Arrays.stream(line.substring(line.indexOf(": ") + 2).split(" ")).mapToLong(Long::parseLong)
                     .toArray();
             long counted = bytes[2];

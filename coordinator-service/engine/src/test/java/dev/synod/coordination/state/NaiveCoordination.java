@@ -96,6 +96,7 @@ final class NaiveCoordination {
                 }
                 yield done();
             }
+            case Command.OfTimedHold timed -> throw new IllegalArgumentException("this model has no time: " + timed);
             case EnterElection enter -> elections.enter(enter);
             case Command.Withdraw(var election, var name) -> {
                 elections.withdraw(election, name);

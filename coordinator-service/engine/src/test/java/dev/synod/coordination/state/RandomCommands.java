@@ -54,6 +54,7 @@ final class RandomCommands {
     private final List<Claim> claims = new ArrayList<>();
     private final RandomEvents events;
     private final LockMode permit;
+    private Optional<Random> timed = Optional.empty();
     private long now;
 
     RandomCommands(long seed) {
@@ -64,6 +65,12 @@ final class RandomCommands {
         events = new RandomEvents(random);
         permit = new LockMode.Permit(1 + random.nextInt(3));
         known.add(new SessionId(PROCESSES.get(0), new Position(1_000_000)));
+    }
+
+    /** Draws commands about holds with an end time too. Their times fit decrees that are a second apart. */
+    RandomCommands withTimedHolds() {
+        timed = Optional.of(new Random(force.nextLong()));
+        return this;
     }
 
     /** Sessions that commands may name from now on. */
@@ -126,7 +133,22 @@ final class RandomCommands {
         return new Command.ByCaller(callers.nextBoolean() ? "anna" : "ben", reason, permitted, command);
     }
 
+    private Command ofTimedHold(Random from) {
+        LockName lock = LOCKS.get(from.nextInt(LOCKS.size()));
+        HoldName hold = HOLDS.get(from.nextInt(2));
+        var keepFor = Duration.ofSeconds(from.nextInt(60));
+        return switch (from.nextInt(8)) {
+            case 0 -> new Command.ExpireHolds();
+            case 1, 2, 3 -> new Command.ShortenHold(lock, hold, token(from), keepFor);
+            default -> new Command.AcquireTimed(lock, hold, known.getLast(), keepFor);
+        };
+    }
+
     private Command fresh() {
+        return timed.filter(from -> from.nextInt(8) == 0).map(this::ofTimedHold).orElseGet(this::untimed);
+    }
+
+    private Command untimed() {
         return switch (random.nextInt(44)) {
             case 0, 1, 2 -> new Command.OpenSession(one(PROCESSES), ttl(), metadata(), key());
             case 3 -> new Command.CloseSession(session());

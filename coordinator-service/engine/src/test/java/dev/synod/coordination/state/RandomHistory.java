@@ -36,7 +36,7 @@ final class RandomHistory {
 
     RandomHistory(long seed) {
         this.seed = seed;
-        commands = new RandomCommands(seed);
+        commands = new RandomCommands(seed).withTimedHolds();
         coordination = new CoordinationState(BOUNDS.get((int) (seed % BOUNDS.size())));
     }
 

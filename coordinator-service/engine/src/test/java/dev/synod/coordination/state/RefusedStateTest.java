@@ -24,11 +24,11 @@ class RefusedStateTest {
 
     @Test
     void anotherVersionIsRefusedByASentenceThatNamesBoth() {
-        byte[] bytes = new Spelling().with("version", "05").bytes();
+        byte[] bytes = new Spelling().with("version", "06").bytes();
 
         assertThatThrownBy(() -> CoordinationState.read(ByteBuffer.wrap(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a state of version 5; known are 1 to 4");
+                .hasMessage("a state of version 6; known are 1 to 5");
     }
 
     static Stream<Arguments> parts() {

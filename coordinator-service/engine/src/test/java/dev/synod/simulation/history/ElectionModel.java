@@ -66,6 +66,7 @@ public final class ElectionModel implements Model<ElectionState> {
             case Command.LeaveQueue leave -> List.of(state);
             case Command.BreakLock breaking -> List.of(state);
             case Command.LiftDelay lift -> List.of(state);
+            case Command.OfTimedHold timed -> List.of(state);
             case Command.AcquireMany acquire -> List.of(state);
             case Command.ReleaseMany release -> List.of(state);
             case Command.LeaveMany leave -> List.of(state);

@@ -78,6 +78,7 @@ public final class LockModel implements Model<LocksState> {
             case Command.ExpireSession expire -> told.only(
                     Outcome.Done.class,
                     end(state, owners.name(expire.session()), Optional.of(told.origin()), told));
+            case Command.OfTimedHold timed -> throw new IllegalArgumentException("no client sends " + timed);
             case Command.AcquireMany acquire -> acquire(state, acquire, told);
             case Command.ReleaseMany release -> release(state, release, told);
             case Command.LeaveMany leave -> told.only(Outcome.Done.class, leave(state, leave, told));

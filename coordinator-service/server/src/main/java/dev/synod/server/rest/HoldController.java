@@ -84,16 +84,25 @@ class HoldController {
     }
 
     @DeleteMapping
-    @AcceptsParameters({ApiParameter.FENCING_TOKEN, ApiParameter.REASON, ApiParameter.SYNOD_CONTEXT})
+    @AcceptsParameters({
+        ApiParameter.FENCING_TOKEN,
+        ApiParameter.KEEP_FOR,
+        ApiParameter.REASON,
+        ApiParameter.SYNOD_CONTEXT
+    })
     @RequiresRight(value = Operation.ACQUIRE_LOCKS, forceable = true)
     @ApiOperation(
             description = "Releases a hold, or leaves the queue. Succeeds also if there is no such hold, so that you "
                     + "can send it again. It does not release a hold of several locks: that is in /v1/holds.",
             status = 204,
-            problems = ProblemType.STALE_FENCING_TOKEN)
+            problems = {ProblemType.STALE_FENCING_TOKEN, ProblemType.HOLD_CONFLICT, ProblemType.NOT_UPGRADED})
     Deferred<Result<Result.Done>> release(
             @PathVariable String lock, @PathVariable String hold, HttpServletRequest request) {
-        return locks.release(lock, hold, ApiParameter.FENCING_TOKEN.in(request), contexts.knowing(request));
+        var token = ApiParameter.FENCING_TOKEN.in(request);
+        var context = contexts.knowing(request);
+        return ApiParameter.KEEP_FOR.in(request)
+                .map(keepFor -> locks.shorten(lock, hold, new LockService.Shortening(token, keepFor), context))
+                .orElseGet(() -> locks.release(lock, hold, token, context));
     }
 
     @PostMapping(path = "/renew", produces = MediaTypes.JSON)

@@ -2,7 +2,7 @@
 
 import {operation, remove} from './caller.js';
 import {element} from './dom.js';
-import {enumerate, link, number, plural, since} from './format.js';
+import {enumerate, link, moment, number, plural, since} from './format.js';
 import {showList} from './list.js';
 import {facts, showThing} from './thing.js';
 
@@ -57,6 +57,7 @@ function one(main, route, api) {
       lock.holders.map((hold) => facts([
         ['Held by', link('session', hold.session)],
         ['For', since(hold.grantedAt)],
+        [hold.released ? 'Released, but kept until' : 'At most until', hold.keptUntil ? moment(hold.keptUntil) : null],
         ['Mode', hold.mode === 'exclusive' ? null : hold.mode],
         ['Hold', element('code', {}, hold.hold)],
         ['Fencing token', element('code', {}, String(hold.fencingToken))],

@@ -51,10 +51,16 @@ public final class LocksCommand extends ListingCommand {
         table.row(
                 TextTable.text(lock.path("lock")),
                 TextTable.text(lock.path("mode")),
-                TextTable.text(holders.path(0).path("session")) + more,
+                TextTable.text(holders.path(0).path("session")) + more + kept(holders.path(0)),
                 Age.since(holders.path(0).path("grantedAt")),
                 String.valueOf(lock.path("waiting").size()),
                 TextTable.text(lock.path("fencingToken")));
+    }
+
+    /** Says until when a hold lasts that has an end time. */
+    private static String kept(JsonNode hold) {
+        var done = hold.path("released").asBoolean(false) ? "released, " : "";
+        return hold.has("keptUntil") ? " (" + done + Age.until(hold.path("keptUntil")) + " left)" : "";
     }
 
     @Override
@@ -70,7 +76,7 @@ public final class LocksCommand extends ListingCommand {
             var table = new TextTable("SESSION", "STATE", "MODE", "FOR", "FENCING TOKEN", "HOLD");
             lock.path("holders").forEach(hold -> table.row(
                     TextTable.text(hold.path("session")),
-                    TextTable.text(hold.path("state")),
+                    TextTable.text(hold.path("state")) + kept(hold),
                     TextTable.text(hold.path("mode")),
                     Age.since(hold.path("grantedAt")),
                     TextTable.text(hold.path("fencingToken")),

@@ -36,6 +36,12 @@ public enum ApiParameter {
             "2026-01-01T12:00:00Z",
             "Only firings before this one: `next` of the previous answer."),
     FENCING_TOKEN(Place.QUERY, "fencingToken", "1077", "The fencing token of the hold."),
+    KEEP_FOR(
+            Place.QUERY,
+            "keepFor",
+            "23h",
+            "For a hold with an end time: keeps the lock taken until so long after the grant, but never beyond that"
+                    + " end time."),
     REASON(Place.QUERY, "reason", "its holder hangs", "The reason, for people to read: at most 256 characters."),
     AFTER_POSITION(
             Place.QUERY,

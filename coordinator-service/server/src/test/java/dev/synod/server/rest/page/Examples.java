@@ -85,7 +85,9 @@ final class Examples {
             Optional.of(1077L),
             Optional.of(AT),
             Optional.empty(),
-            Optional.of(CausalContext.parse("lamport=45;" + BILLING + "=17")));
+            Optional.of(CausalContext.parse("lamport=45;" + BILLING + "=17")),
+            Optional.empty(),
+            Optional.empty());
 
     private static final MultiHold MANY = new MultiHold(
             "a1",
