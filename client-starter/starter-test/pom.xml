@@ -64,6 +64,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- ShedLock's tests for providers. Later versions are not published. -->
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-test-support</artifactId>
+      <version>6.6.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>

@@ -170,6 +170,12 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     @Override
+    public void release(String lock, String hold, Duration keepFor) {
+        var asked = new LockService.Shortening(Optional.empty(), DurationText.format(keepFor));
+        call(context -> locks.shorten(lock, hold, asked, context).await());
+    }
+
+    @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
         return call(context -> locks.acquireAll(hold, request, context).await());
     }

@@ -3,6 +3,7 @@ package dev.synod.test;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.spring.adapter.ThreadLocks;
 import java.time.Duration;
@@ -19,9 +20,12 @@ record Bridged(SynodControl synod, SessionLocks locks, ThreadLocks threads) {
     static final Duration MINUTE = Duration.ofMinutes(1);
 
     static Bridged begin(SynodControl synod) {
-        var keeper = new SessionKeeper(
-                synod.client(), synod.timers(), synod.executor(), SessionSettings.of("app", TTL));
-        var locks = new SessionLocks(synod.client(), keeper, synod.timers(), synod.executor());
+        return begin(synod, synod.client());
+    }
+
+    static Bridged begin(SynodControl synod, SynodClient client) {
+        var keeper = new SessionKeeper(client, synod.timers(), synod.executor(), SessionSettings.of("app", TTL));
+        var locks = new SessionLocks(client, keeper, synod.timers(), synod.executor());
         keeper.start();
         synod.advance(Duration.ofSeconds(1));
         return new Bridged(synod, locks, new ThreadLocks(locks, synod.timers(), synod.executor()));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -15,6 +16,8 @@ import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -51,6 +54,23 @@ class OwnLockProviderTest {
 
             assertThat(heard).containsExactly("awaited");
             assertThat(work.awaitEnd(Duration.ZERO)).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 1"})
+    void aSettingLetsALockEndWithItsSession(boolean endsWithSession, int runs) {
+        runner.withPropertyValues("synod.client.bridge.shed-lock-ends-with-session=" + endsWithSession).run(context -> {
+            var synod = context.getBean(SynodControl.class);
+            synod.advance(Duration.ofSeconds(1));
+
+            context.getBean(Job.class).run(() -> {
+                heard.add("first");
+                synod.expireSession();
+                CompletableFuture.runAsync(() -> context.getBean(Job.class).run(() -> heard.add("second"))).join();
+            });
+
+            assertThat(heard).hasSize(runs);
         });
     }
 

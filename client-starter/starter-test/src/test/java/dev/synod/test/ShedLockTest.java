@@ -1,15 +1,23 @@
 package dev.synod.test;
 
+import static dev.synod.spring.adapter.SynodLockProvider.Lifetime.OF_THE_SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodException;
 import dev.synod.spring.adapter.SynodLockProvider;
 import dev.synod.spring.aop.CurrentLease;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
@@ -23,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.util.ReflectionUtils;
 
 /** ShedLock's locks, held by a cluster. */
 @SynodTest
@@ -87,13 +96,138 @@ class ShedLockTest {
 
     /** ShedLock#1587: a pod was killed, and its job locked for twelve hours. */
     @Test
-    void aProcessThatDiesKeepsItNoLongerThanItsSession() {
-        locked(HALF_A_DAY, HALF_A_DAY);
+    void ifThatIsChosenAProcessThatDiesKeepsItNoLongerThanItsSession() {
+        var ofSession =
+                new SynodLockProvider(process.locks(), synod.timers(), synod.executor(), "shedlock.", OF_THE_SESSION);
+        assertThat(ofSession.lock(cleanup(HALF_A_DAY, HALF_A_DAY))).isPresent();
 
         synod.cutOff();
         synod.advance(Bridged.TTL.plus(SECOND));
 
         assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    @Test
+    void aProcessThatDiesKeepsItUntilAtMost() {
+        locked(Bridged.MINUTE, Duration.ZERO);
+
+        synod.cutOff();
+        synod.advance(Bridged.MINUTE.minus(SECOND));
+        assertThat(process.isFree(NAME)).isFalse();
+        synod.advance(SECOND);
+
+        assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    @Test
+    void aTaskKeepsItWhenItsSessionExpiresAndCanStillExtendAndUnlockIt() {
+        var lock = locked(Bridged.MINUTE, Duration.ZERO);
+        var lease = CurrentLease.current().orElseThrow();
+
+        synod.expireSession();
+        var extended = lock.extend(HALF_A_DAY, Duration.ZERO).orElseThrow();
+        synod.advance(Bridged.MINUTE);
+
+        assertThat(process.isFree(NAME)).isFalse();
+        assertThat(lease.isValid()).isTrue();
+        extended.unlock();
+        assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    @Test
+    void atLeastOutlastsTheProcess() {
+        locked(HALF_A_DAY, Bridged.MINUTE).unlock();
+
+        synod.cutOff();
+        synod.advance(Bridged.MINUTE.minus(SECOND));
+        assertThat(process.isFree(NAME)).isFalse();
+        synod.advance(SECOND);
+
+        assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    @Test
+    void anUnlockWhileSynodIsAwayIsMadeUpAndAShutdownWaitsForIt() {
+        var lock = locked(HALF_A_DAY, Duration.ZERO);
+        synod.cutOff();
+
+        lock.unlock();
+        synod.advance(Bridged.TTL.plus(Bridged.TTL));
+        assertThat(provider.held()).isEqualTo(1);
+        synod.reconnect();
+        synod.advance(Bridged.MINUTE);
+
+        assertThat(process.isFree(NAME)).isTrue();
+        assertThat(provider.held()).isZero();
+    }
+
+    /** A KeepAliveLockProvider gives up after its first extension that fails. */
+    @Test
+    void anExtensionWaitsUntilSynodIsBack() throws Exception {
+        var lock = locked(Bridged.MINUTE, Duration.ZERO);
+        synod.cutOff();
+        synod.timers().after(Bridged.TTL.plus(Bridged.TTL), synod::reconnect);
+
+        var extended = synod.passing(Bridged.MINUTE, () -> lock.extend(HALF_A_DAY, Duration.ZERO));
+        synod.advance(Bridged.MINUTE);
+
+        assertThat(process.isFree(NAME)).isFalse();
+        extended.orElseThrow().unlock();
+    }
+
+    @Test
+    void anExtensionFailsIfSynodIsAwayUntilTheLockIsOver() throws Exception {
+        var lock = locked(SECOND.multipliedBy(5), Duration.ZERO);
+        synod.cutOff();
+
+        assertThat(synod.passing(Bridged.MINUTE, () -> lock.extend(HALF_A_DAY, Duration.ZERO))).isEmpty();
+        lock.unlock();
+    }
+
+    @Test
+    void aRequestWhoseAnswerIsLostIsTakenBack() {
+        var isLost = new AtomicBoolean();
+        InvocationHandler losing = (proxy, method, arguments) -> {
+            var answer = ReflectionUtils.invokeMethod(method, synod.client(), arguments);
+            if (method.getName().equals("acquire") && !isLost.getAndSet(true)) {
+                synod.cutOff();
+                throw new SynodException.UnknownOutcome("no answer");
+            }
+            return answer;
+        };
+        var client = (SynodClient)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {SynodClient.class}, losing);
+        var unlucky = new SynodLockProvider(
+                Bridged.begin(synod, client).locks(), synod.timers(), synod.executor(), "shedlock.");
+
+        assertThatThrownBy(() -> unlucky.lock(cleanup(HALF_A_DAY, HALF_A_DAY)))
+                .isInstanceOf(SynodException.UnknownOutcome.class);
+        synod.advance(Bridged.TTL.plus(Bridged.TTL));
+        assertThat(process.isFree(NAME)).isFalse();
+        synod.reconnect();
+        synod.advance(Bridged.MINUTE);
+
+        assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    @Test
+    void aTaskLearnsThatItsLockWasTakenAway() {
+        var lock = locked(HALF_A_DAY, HALF_A_DAY);
+        var lease = CurrentLease.current().orElseThrow();
+
+        takeAway();
+        synod.advance(SECOND.multipliedBy(3));
+
+        assertThat(lease.isValid()).isFalse();
+        lock.unlock();
+        assertThat(process.isFree(NAME)).isTrue();
+    }
+
+    /** As an operator does, who finds the hold in the cluster's events. */
+    private void takeAway() {
+        var granted = synod.client().events("synod.locks", 0, Duration.ZERO).getLast();
+        var hold = (Map<?, ?>) Objects.requireNonNull(granted.data());
+        synod.client().release(NAME, String.valueOf(hold.get("hold")));
     }
 
     /** An exception would make the scheduler log a trace at each firing. */
@@ -263,8 +397,8 @@ class ShedLockTest {
         var scheduler = new ScheduledThreadPoolExecutor(1);
         Runnable task = () -> {
             var lease = CurrentLease.current().orElseThrow();
-            synod.expireSession();
-            synod.advance(Bridged.TTL);
+            takeAway();
+            synod.advance(SECOND);
             CompletableFuture.runAsync(scheduler.getQueue().element()).join(); // the extension, before it is due
             assertThat(lease.isValid()).isFalse();
             assertThat(CurrentLease.current()).containsSame(lease);

@@ -94,7 +94,7 @@ class Shop {
         jdbc.update("insert into booking values (?)", amount);
     }
 
-    @SchedulerLock(name = "cleanup")
+    @SchedulerLock(name = "cleanup", lockAtMostFor = "20s")
     @Fenced
     @Transactional
     public void cleanUp(Consumer<Integer> between) {

@@ -1,5 +1,6 @@
 package dev.synod.test;
 
+import static dev.synod.spring.adapter.SynodLockProvider.Lifetime.OF_THE_SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.adapter.SynodLockProvider;
@@ -71,11 +72,45 @@ class UnlockedInTransactionTest {
     }
 
     @Test
-    void aLockWithAShortestTimeIsKeptUntilALateCommit() {
+    void aLockWithAShortestTimeIsKeptUntilTheCommitAndNotGrantedAgain() {
+        var configuration = new LockConfiguration(Instant.now(), "cleanup", Bridged.MINUTE, Duration.ofSeconds(1));
+        transaction.executeWithoutResult(status -> {
+            provider.lock(configuration).orElseThrow().unlock();
+            assertThat(provider.lock(configuration)).isEmpty();
+
+            synod.advance(Bridged.TTL);
+
+            assertThat(process.isFree("shedlock.cleanup")).isFalse();
+        });
+
+        assertThat(process.isFree("shedlock.cleanup")).isTrue();
+    }
+
+    @Test
+    void aLockThatItsTransactionTakesAgainGetsItsWholeTime() {
+        transaction.executeWithoutResult(status -> {
+            cleanup().unlock();
+            synod.advance(Bridged.TTL);
+
+            var again = cleanup();
+            synod.advance(Bridged.MINUTE.minusSeconds(1));
+
+            assertThat(process.isFree("shedlock.cleanup")).isFalse();
+            again.unlock();
+        });
+
+        assertThat(provider.held()).isZero();
+        assertThat(process.isFree("shedlock.cleanup")).isTrue();
+    }
+
+    @Test
+    void aLockOfTheSessionWithAShortestTimeIsKeptUntilALateCommit() {
+        var ofSession = new SynodLockProvider(
+                TransactionalLocks.of(process.locks()), synod.timers(), synod.executor(), "shedlock.", OF_THE_SESSION);
         var second = Duration.ofSeconds(1);
         var configuration = new LockConfiguration(Instant.now(), "cleanup", Bridged.MINUTE, second);
         transaction.executeWithoutResult(status -> {
-            provider.lock(configuration).orElseThrow().unlock();
+            ofSession.lock(configuration).orElseThrow().unlock();
 
             synod.advance(Bridged.MINUTE.plus(second));
 

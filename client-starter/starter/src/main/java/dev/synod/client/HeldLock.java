@@ -1,5 +1,7 @@
 package dev.synod.client;
 
+import java.util.Optional;
+
 /**
  * A lock, or several acquired together, that this process holds until it calls {@link #close} or its session ends.
  *
@@ -16,4 +18,9 @@ public interface HeldLock extends Lease, AutoCloseable {
      */
     @Override
     void close();
+
+    /** Its end time, if it was acquired with {@link LockOptions#keptFor}. It then outlasts the session. */
+    default Optional<TimedHold> timed() {
+        return Optional.empty();
+    }
 }

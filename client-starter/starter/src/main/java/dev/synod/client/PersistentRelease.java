@@ -4,12 +4,13 @@ import dev.synod.api.clock.CausalContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives a hold, a run or a candidacy back to Synod. Repeats the request, less and less often, until Synod confirms it
- * or says that it was over before, or until the session ends.
+ * or says that it was over before, or until it ends by itself.
  */
 final class PersistentRelease {
 
@@ -18,15 +19,22 @@ final class PersistentRelease {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
     private final String what;
-    private final ActiveSession active;
+    private final Timers timers;
+    private final BooleanSupplier mayLast;
     private final Executor executor;
     private final Runnable request;
     private Duration pause = SHORTEST_PAUSE;
 
     /** @param what for the log, such as "the lock ledger" */
     PersistentRelease(String what, ActiveSession active, Executor executor, Runnable request) {
+        this(what, active.timers(), active::isAlive, executor, request);
+    }
+
+    /** @param mayLast tells whether it can still be there without the request */
+    PersistentRelease(String what, Timers timers, BooleanSupplier mayLast, Executor executor, Runnable request) {
         this.what = what;
-        this.active = active;
+        this.timers = timers;
+        this.mayLast = mayLast;
         this.executor = executor;
         this.request = request;
     }
@@ -41,7 +49,7 @@ final class PersistentRelease {
             if (e instanceof SynodException.Refused refused && refused.isOver()) {
                 return Optional.of(refused);
             }
-            if (active.isAlive()) {
+            if (mayLast.getAsBoolean()) {
                 again(e);
             }
         } finally {
@@ -64,12 +72,12 @@ final class PersistentRelease {
     private void again(RuntimeException failure) {
         if (pause.equals(SHORTEST_PAUSE)) {
             LOG.warn(
-                    "{} is given back, but Synod has not confirmed it; asking again until the session ends: {}",
+                    "{} is given back, but Synod has not confirmed it; asking again until it ends by itself: {}",
                     what,
                     SessionKeeper.describe(failure));
         }
         var known = CausalContextHolder.current();
-        active.timers().after(pause, () -> inBackground(known));
+        timers.after(pause, () -> inBackground(known));
         pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
     }
 }

@@ -40,6 +40,7 @@ public final class SessionLocks implements Locks {
     private final IntSupplier depth;
     private final LockQueues queues;
     private final HoldQuota quota;
+    private final TimedLocks timed;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     /** Treats each request as that of a caller without a lock. */
@@ -56,6 +57,7 @@ public final class SessionLocks implements Locks {
         this.depth = depth;
         queues = new LockQueues(timers);
         quota = new HoldQuota(timers);
+        timed = new TimedLocks(client, keeper, timers, executor);
     }
 
     @Override
@@ -65,7 +67,12 @@ public final class SessionLocks implements Locks {
 
     @Override
     public Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
-        return take(new One(lock, options), wait);
+        if (options.keepFor().isPresent() && !wait.isZero()) {
+            throw new IllegalArgumentException("the lock " + lock + " has an end time, so its wait must be zero");
+        }
+        return options.keepFor().isPresent()
+                ? timed.tryAcquire(lock, options.keepFor().get())
+                : take(new One(lock, options), wait);
     }
 
     @Override

@@ -50,6 +50,9 @@ public interface SynodClient {
 
     void release(String lock, String hold);
 
+    /** Releases a hold with an end time, but keeps its lock taken until so long after the grant. */
+    void release(String lock, String hold, Duration keepFor);
+
     MultiHold acquireAll(String hold, MultiHoldRequest request);
 
     void releaseAll(String hold);

@@ -189,6 +189,11 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
+    public void release(String lock, String hold, Duration keepFor) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
         asked.add("acquire several as " + hold);
         throw new UnsupportedOperationException();

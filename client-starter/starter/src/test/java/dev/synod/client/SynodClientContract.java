@@ -6,6 +6,7 @@ import dev.synod.api.Candidate;
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.Election;
 import dev.synod.api.Hold;
+import dev.synod.api.HoldRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
@@ -90,6 +91,22 @@ public abstract class SynodClientContract extends EventsContract {
             assertThat(acquire(lock, "h", session, "0s").fencingToken()).isEqualTo(first.fencingToken());
             assertThat(client().isCurrent(lock, first.fencingToken().orElseThrow())).isTrue();
             assertThat(client().isCurrent(lock, first.fencingToken().orElseThrow() + 1)).isFalse();
+        }
+
+        @Test
+        void aHoldWithAnEndTimeOutlastsItsSessionAndItsRelease() {
+            var session = session("p");
+            var granted = client().acquire(lock, "h", HoldRequest.keptFor(Duration.ofHours(1), session));
+            client().close(session);
+
+            var extended = client().acquire(lock, "h", HoldRequest.keptFor(Duration.ofHours(3), session));
+            client().release(lock, "h", Duration.ofHours(2));
+
+            assertThat(extended.keptUntil()).isEqualTo(granted.grantedAt().map(at -> at.plus(Duration.ofHours(3))));
+            assertThat(extended.released()).contains(false);
+            refused(ProblemType.LOCK_UNAVAILABLE, () -> acquire(lock, "h2", session("q"), "0s"));
+            client().release(lock, "h", Duration.ZERO);
+            assertThat(acquire(lock, "h3", session("q"), "0s").state()).isEqualTo(Hold.State.held);
         }
 
         @Test

@@ -132,6 +132,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
+    public void release(String lock, String hold, Duration keepFor) {
+        delete("/v1/locks/{lock}/holds/{hold}?keepFor={keepFor}", lock, hold, DurationText.format(keepFor));
+    }
+
+    @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
         var path = "/v1/holds/{hold}";
         var answer = endpoints.settle(

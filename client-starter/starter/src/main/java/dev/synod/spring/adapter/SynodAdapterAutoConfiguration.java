@@ -2,6 +2,7 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.Locks;
 import dev.synod.client.Timers;
+import dev.synod.spring.adapter.SynodLockProvider.Lifetime;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
@@ -59,14 +60,15 @@ public final class SynodAdapterAutoConfiguration {
         @ConditionalOnMissingBean(LockProvider.class)
         SynodLockProvider synodLockProvider(
                 SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
-            return new SynodLockProvider(advice.locks(), timers, threads.executor(), settings.shedLockPrefix());
+            var prefix = settings.shedLockPrefix();
+            var lifetime = settings.shedLockEndsWithSession() ? Lifetime.OF_THE_SESSION : Lifetime.OF_ITS_TIMES;
+            return new SynodLockProvider(advice.locks(), timers, threads.executor(), prefix, lifetime);
         }
 
         @Bean
         SynodLockProviderSupplier synodLockProviderSupplier(
                 SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
-            return new SynodLockProviderSupplier(
-                    new SynodLockProvider(advice.locks(), timers, threads.executor(), settings.shedLockPrefix()));
+            return new SynodLockProviderSupplier(synodLockProvider(advice, timers, threads, settings));
         }
     }
 }

@@ -4,13 +4,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Names of the locks that Spring Integration and ShedLock take through Synod.
+ * The locks that Spring Integration and ShedLock take through Synod.
  *
  * @param lockRegistryPrefix Prefix for the names of Spring Integration's locks. Applications with the same prefix share
  *     locks that have the same key.
  * @param shedLockPrefix Prefix for the names of ShedLock's locks. Applications with the same prefix share locks that
  *     have the same name.
+ * @param shedLockEndsWithSession Whether ShedLock's locks end with the session, before lockAtMostFor and
+ *     lockAtLeastFor. A dead instance then blocks no job, but a job without fencing can run twice at once.
  */
 @ConfigurationProperties("synod.client.bridge")
 public record SynodAdapterProperties(
-        @DefaultValue("integration.") String lockRegistryPrefix, @DefaultValue("shedlock.") String shedLockPrefix) {}
+        @DefaultValue("integration.") String lockRegistryPrefix,
+        @DefaultValue("shedlock.") String shedLockPrefix,
+        @DefaultValue("false") boolean shedLockEndsWithSession) {}

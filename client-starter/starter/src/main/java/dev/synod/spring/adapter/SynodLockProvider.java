@@ -1,8 +1,10 @@
 package dev.synod.spring.adapter;
 
 import dev.synod.client.HeldLock;
+import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
 import dev.synod.client.SynodException;
+import dev.synod.client.TimedHold;
 import dev.synod.client.Timers;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.transaction.TransactionEnd;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -22,14 +25,22 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Provides ShedLock's locks through Synod. {@code lockAtMostFor} and {@code lockAtLeastFor} count from the time the
- * lock is acquired, by this process's monotonic clock. The wall clock is not used.
+ * Provides ShedLock's locks through Synod. The starter defines it as a bean, unless the application has its own.
  *
- * <p>If a process dies, its locks end with its session, even if {@code lockAtMostFor} is longer. If work takes longer
- * than {@code lockAtMostFor}, the lock is lost although the work continues; a warning is logged at the end of the work.
- * {@code LockExtender} extends the time. If the work ends before {@code lockAtLeastFor}, the lock is released only
- * after that time, or earlier if the process stops or dies. A lock only prevents two runs at the same time: to have
- * each firing run by one process, use {@code @OncePerCluster}.
+ * <pre>{@code
+ * @Scheduled(cron = "0 0 2 * * *")
+ * @SchedulerLock(name = "month-end", lockAtMostFor = "2h", lockAtLeastFor = "5m")
+ * public void book() { ... }
+ * }</pre>
+ *
+ * <p>A lock lasts until its task ends or {@code lockAtMostFor} is over, and at least for {@code lockAtLeastFor}. The
+ * cluster stores that end time, so the lock outlasts an outage of Synod, the session and the process. The wall clocks
+ * of Synod's nodes measure it; that of the application is not used. With {@code
+ * synod.client.bridge.shed-lock-ends-with-session}, a lock also ends with its session.
+ *
+ * <p>If work takes longer than {@code lockAtMostFor}, the lock is lost although the work continues; a warning is logged
+ * at the end of the work. {@code LockExtender} and {@code KeepAliveLockProvider} extend the time. While Synod is away,
+ * an extension waits until it is back or the lock is lost.
  *
  * <p>A lock is its thread's {@link CurrentLease} until it is unlocked, even if it is lost. So if you call {@link #lock}
  * yourself, unlock it in any case, also after a failed extension.
@@ -41,11 +52,15 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     private final Locks locks;
     private final LimitedHold.Timing timing;
     private final LockNames names;
+    private final Lifetime lifetime;
 
     /** Locks under which work is running, until they are unlocked or lost. */
     private final Set<LimitedHold> working = ConcurrentHashMap.newKeySet();
 
     private final PendingHolds pending = new PendingHolds();
+
+    /** Locks with an end time that are unlocked, until Synod confirms it. Nothing else frees them early. */
+    private final AtomicInteger unconfirmed = new AtomicInteger();
 
     /** Runs that were skipped since Synod last answered. */
     private final AtomicLong skipped = new AtomicLong();
@@ -55,9 +70,23 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
      * shutdown waits for the jobs only if this provider is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
      */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix) {
+        this(locks, timers, executor, prefix, Lifetime.OF_ITS_TIMES);
+    }
+
+    /** The same with locks that may also end with the session. */
+    public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix, Lifetime lifetime) {
+        this.lifetime = lifetime;
         this.locks = locks;
         timing = new LimitedHold.Timing(timers, executor);
         names = new LockNames(prefix);
+    }
+
+    /** How long a lock can last. */
+    public enum Lifetime {
+        /** As long as {@code lockAtMostFor} and {@code lockAtLeastFor} say. */
+        OF_ITS_TIMES,
+        /** The same, but no longer than the session of its process. */
+        OF_THE_SESSION
     }
 
     /**
@@ -67,12 +96,17 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        return tryAcquire(configuration.getName()).map(held -> begun(new LimitedHold(held, timing), configuration));
+        long asked = timing.timers().nanos();
+        var options = switch (lifetime) {
+            case OF_ITS_TIMES -> LockOptions.keptFor(configuration.getLockAtMostFor());
+            case OF_THE_SESSION -> LockOptions.EXCLUSIVE;
+        };
+        return tryAcquire(configuration.getName(), options).map(held -> begun(held, configuration, asked));
     }
 
-    private Optional<HeldLock> tryAcquire(String job) {
+    private Optional<HeldLock> tryAcquire(String job, LockOptions options) {
         try {
-            var held = locks.tryAcquire(names.of(job), Duration.ZERO);
+            var held = locks.tryAcquire(names.of(job), options, Duration.ZERO);
             long runs = skipped.getAndSet(0);
             if (runs > 0) {
                 LOG.warn("Synod is available again, but ShedLock's jobs have skipped runs: {}", runs);
@@ -87,17 +121,24 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         }
     }
 
-    private SimpleLock begun(LimitedHold hold, LockConfiguration configuration) {
+    private SimpleLock begun(HeldLock held, LockConfiguration configuration, long asked) {
+        // If its transaction had the lock before, it has the end time of that first use.
+        held.timed().ifPresent(timed -> timed.extendTo(after(asked, configuration.getLockAtMostFor())));
+        var hold = new LimitedHold(held, timing);
         working.add(hold);
         hold.onLost(() -> working.remove(hold));
         hold.limit(configuration.getLockAtMostFor());
-        return new Kept(hold, configuration, CurrentLease.locked(hold));
+        return new Kept(hold, held.timed(), configuration, CurrentLease.locked(hold), asked);
     }
 
-    /** Number of locks under which work is running or has yet to commit, without lost ones. */
+    private static long after(long nanos, Duration time) {
+        return nanos + Timers.finite(time).toNanos();
+    }
+
+    /** Number of locks under which work is running or has yet to commit, or whose unlock is under way. */
     @Override
     public int held() {
-        return (int) working.stream().filter(LimitedHold::isValid).count() + pending.count();
+        return (int) working.stream().filter(LimitedHold::isValid).count() + pending.count() + unconfirmed.get();
     }
 
     /**
@@ -107,13 +148,21 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     private final class Kept implements SimpleLock {
 
         private final LimitedHold hold;
+        private final Optional<TimedHold> timed;
         private final LockConfiguration configuration;
         private final Runnable unlocked;
-        private final long begun = timing.timers().nanos();
+        private final long begun;
         private volatile boolean isOver;
 
-        Kept(LimitedHold hold, LockConfiguration configuration, Runnable unlocked) {
+        Kept(
+                LimitedHold hold,
+                Optional<TimedHold> timed,
+                LockConfiguration configuration,
+                Runnable unlocked,
+                long begun) {
             this.hold = hold;
+            this.timed = timed;
+            this.begun = begun;
             this.configuration = configuration;
             this.unlocked = unlocked;
         }
@@ -135,13 +184,11 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         public void unlock() {
             requireNotOver();
             isOver = true;
-            pending.add(hold);
+            timed.ifPresentOrElse(this::prepareRelease, () -> pending.add(hold));
             working.remove(hold);
             unlocked.run();
             if (!rest().isZero() && hold.isValid()) {
-                hold.limit(ChronoUnit.FOREVER.getDuration()); // the commit may come after lockAtMostFor
-                TransactionEnd.afterCompletion(status -> timing.timers()
-                        .after(rest(), () -> timing.executor().execute(hold::giveBack)));
+                keepForTheRest();
             } else if (!hold.giveBack()) {
                 LOG.warn(
                         "the lock {} with fencing token {} was lost before its work ended, and another process may have"
@@ -151,16 +198,39 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
             }
         }
 
+        private void prepareRelease(TimedHold end) {
+            end.keepUntil(after(begun, configuration.getLockAtLeastFor()));
+            if (hold.isValid()) {
+                unconfirmed.incrementAndGet();
+                end.onReleased(unconfirmed::decrementAndGet);
+            }
+        }
+
+        /** Releases it only after the transaction, which would get the lock again as long as it has a release due. */
+        private void keepForTheRest() {
+            if (timed.isPresent()) {
+                TransactionEnd.afterCompletion(status -> hold.giveBack());
+                return;
+            }
+            hold.limit(ChronoUnit.FOREVER.getDuration()); // the commit may come after lockAtMostFor
+            TransactionEnd.afterCompletion(
+                    status -> timing.timers().after(rest(), () -> timing.executor().execute(hold::giveBack)));
+        }
+
         @Override
         public Optional<SimpleLock> extend(Duration atMost, Duration atLeast) {
             requireNotOver();
             var extended = new LockConfiguration(ClockProvider.now(), configuration.getName(), atMost, atLeast);
+            long asked = timing.timers().nanos();
+            if (!hold.isValid() || timed.filter(end -> !end.extendTo(after(asked, atMost))).isPresent()) {
+                return Optional.empty();
+            }
             hold.limit(atMost);
             if (!hold.isValid()) {
                 return Optional.empty();
             }
             isOver = true;
-            return Optional.of(new Kept(hold, extended, unlocked));
+            return Optional.of(new Kept(hold, timed, extended, unlocked, asked));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.spring.observability;
 import dev.synod.client.HeldLock;
 import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
+import dev.synod.client.TimedHold;
 import io.micrometer.common.KeyValue;
 import java.time.Duration;
 import java.util.Optional;
@@ -89,6 +90,11 @@ final class ObservedLocks implements Locks {
         @Override
         public long fencingToken() {
             return held.fencingToken();
+        }
+
+        @Override
+        public Optional<TimedHold> timed() {
+            return held.timed();
         }
 
         @Override

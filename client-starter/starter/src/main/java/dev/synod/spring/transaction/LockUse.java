@@ -1,8 +1,10 @@
 package dev.synod.spring.transaction;
 
 import dev.synod.client.HeldLock;
+import dev.synod.client.TimedHold;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -146,6 +148,11 @@ public final class LockUse implements HeldLock {
         var tokens = HeldLock.super.fencingTokens();
         tokens.replaceAll(hold.held().fencingTokens()::getOrDefault); // a shared hold may have more locks
         return tokens;
+    }
+
+    @Override
+    public Optional<TimedHold> timed() {
+        return hold.held().timed();
     }
 
     @Override

@@ -35,8 +35,8 @@ class HoldJsonTest {
 
     @Test
     void knowsAllFieldsOfTheRecords() {
-        assertThat(Hold.class.getRecordComponents()).hasSize(10);
-        assertThat(HoldRequest.class.getRecordComponents()).hasSize(9);
+        assertThat(Hold.class.getRecordComponents()).hasSize(12);
+        assertThat(HoldRequest.class.getRecordComponents()).hasSize(10);
     }
 
     @ParameterizedTest
@@ -45,6 +45,7 @@ class HoldJsonTest {
                 "{}",
                 "{\"session\":\"p@1\",\"wait\":\"1m\"}",
                 "{\"queue\":false}",
+                "{\"session\":\"p@1\",\"keepFor\":\"12h\"}",
                 """
                 {"session":"a\\"b\\\\c\\nä","ttl":"1s","process":"p","mode":"permit","permits":3,"lockDelay":"2s",
                 "wait":"3s","queue":true,"open":{"process":"q"}}"""
@@ -61,6 +62,7 @@ class HoldJsonTest {
                 WAITING + "}",
                 WAITING + ",\"fencingToken\":null,\"new\":{\"lock\":\"other\",\"a\":[1,{}]},\"newer\":[]}",
                 held("2026-12-29T05:17:59.775Z"),
+                WAITING + ",\"keptUntil\":\"2026-12-29T05:17:59Z\",\"released\":true}",
                 held("2026-12-29T06:17:59+01:00"),
                 held("+10000-01-01T00:00:00Z"))) {
             assertThat(json.hold(answer(text))).isEqualTo(json.read(answer(text), Hold.class));

@@ -3,6 +3,7 @@ package dev.synod.spring.transaction;
 import static java.util.Objects.requireNonNull;
 
 import dev.synod.client.HeldLock;
+import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
 import java.time.Duration;
 import java.util.HashMap;
@@ -44,6 +45,12 @@ final class LocalLocks implements Locks {
     @Override
     public Optional<HeldLock> tryAcquire(String lock, Duration wait) {
         return tryAcquireAll(new TreeSet<>(Set.of(lock)), wait);
+    }
+
+    /** No test lasts until an end time, so a lock with one is like any other. */
+    @Override
+    public Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
+        return options.keepFor().isPresent() ? tryAcquire(lock, wait) : Locks.super.tryAcquire(lock, options, wait);
     }
 
     @Override

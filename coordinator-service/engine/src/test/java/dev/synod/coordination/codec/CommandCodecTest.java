@@ -78,7 +78,8 @@ class CommandCodecTest {
 
     /** The bytes of each kind of command. They show that a format has changed, which must not happen by accident. */
     static Stream<Golden> golden() {
-        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofEvents(), ofForce()).flatMap(golden -> golden);
+        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofEvents(), ofForce())
+                .flatMap(golden -> golden);
     }
 
     private static Stream<Golden> ofEvents() {
