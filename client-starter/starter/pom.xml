@@ -73,6 +73,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- An application with suspending functions has it. -->
+      <groupId>org.jetbrains.kotlinx</groupId>
+      <artifactId>kotlinx-coroutines-core-jvm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
       <optional>true</optional>

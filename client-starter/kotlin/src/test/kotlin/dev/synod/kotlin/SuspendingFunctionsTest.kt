@@ -127,8 +127,21 @@ class SuspendingFunctionsTest {
 
     /** Spring runs the function in a coroutine of its own, and does not report its end after a cancellation. */
     @Test
-    fun aCancelledFunctionCleansUpWithoutItsLock() = whileCancelled({ digest.cleansUp(it) }) { caller ->
-        await { caller.isCompleted && isFree("clean") }
+    fun aCancelledFunctionKeepsItsLockWhileItCleansUp() = whileCancelled({ digest.cleansUp(it) }, ::isKept)
+
+    @Test
+    fun aCancelledFunctionKeepsItsLockWhileItsBlockingCodeRuns() = whileCancelled({ digest.blocks(it) }, ::isKept)
+
+    /** Spring starts the inner function's coroutine without a parent, so the outer one does not wait for it. */
+    @Test
+    fun aCancelledFunctionKeepsItsLockWhileAFunctionOfAnotherBeanRuns() =
+        whileCancelled({ gate -> digest.callsOther { digest.work(gate) } }, ::isKept)
+
+    /** The release is asynchronous, so a look right after the cancellation would show nothing. */
+    private fun isKept(caller: Job) {
+        await { caller.isCompleted }
+        assertThat(advice.awaitCalls(Duration.ofMillis(200))).isFalse()
+        assertThat(isFree("clean")).isFalse()
     }
 
     @Test
@@ -204,6 +217,13 @@ class SuspendingFunctionsTest {
         open suspend fun cleansUp(gate: CompletableDeferred<String>): String =
             withContext(NonCancellable) { work(gate) }
 
+        @DistributedLock(name = "clean")
+        open suspend fun blocks(gate: CompletableDeferred<String>): String =
+            withContext(Dispatchers.IO) { runBlocking { work(gate) } }
+
+        @DistributedLock(name = "clean")
+        open suspend fun callsOther(work: suspend () -> String): String = other.cleansUp(work)
+
         @DistributedLock(name = "flow")
         open fun flow(gate: CompletableDeferred<String>): Flow<String> = flow { emit(work(gate)) }
 
@@ -237,6 +257,9 @@ class SuspendingFunctionsTest {
 
         @DistributedLock(name = "nested", waitAtMost = "10ms")
         open suspend fun inner(): String = "sent"
+
+        @DistributedLock(name = "other")
+        open suspend fun cleansUp(work: suspend () -> String): String = withContext(NonCancellable) { work() }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -21,11 +21,9 @@ import org.springframework.core.annotation.AliasFor;
  * committed by then. Such a body is not noticed behind a {@code BodyInserter} or an {@code InputStream}, in the model
  * of a view, or if the response is the value of a {@code Future} that is no {@code CompletionStage}.
  *
- * <p>A cancellation releases the lock without waiting for the method's code. In a suspending function or a
- * {@code Flow}, blocking code and {@code finally} blocks then go on without the lock, even after {@code cancelAndJoin}
- * or {@code withTimeout} has returned. So does blocking code in a cancelled {@code Mono} or {@code Flux}. If such code
- * needs the lock, call the suspending function inside {@code withContext(NonCancellable)}. Or leave the annotation out,
- * and write {@code locks.acquire(name, wait).use(block)} inside {@code withContext(Dispatchers.IO)}.
+ * <p>A cancelled call keeps the lock until its code has stopped: a coroutine with its {@code finally} blocks, and
+ * blocking steps on Reactor's schedulers. The caller does not wait for that. Code that another library's thread has
+ * begun is not seen, such as a callback of an HTTP client, or a {@code Flow} after it has suspended.
  *
  * <p>If the caller has a transaction, the lock is held until that has ended too. Calls inside the method, and later
  * calls in the same transaction, share the lock. They do not wait for their own thread. But a publisher continues in

@@ -1,6 +1,9 @@
 package dev.synod.spring;
 
-/** What happens to a running call if its process loses the lead or the lock. */
+/**
+ * What happens to a running call if its process loses the lead or the lock, or if the call outlasts the drain timeout
+ * of a shutdown.
+ */
 public enum WhenLost {
     /** The call continues. Its later writes are rejected only where something checks the fencing token. */
     FENCE_ONLY,
@@ -9,7 +12,7 @@ public enum WhenLost {
     /**
      * The stage or publisher that the call has returned is cancelled. If a leader's method also has a lock, only the
      * caller's stage fails: the method's own stage goes on, and keeps the lock until it is complete. A publisher
-     * gives the lock back when it is cancelled, even if a blocking step of it still runs.
+     * keeps the lock until its running steps have ended.
      */
     CANCEL
 }

@@ -35,7 +35,7 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
  *
  * <p>{@code @LeaderOnly} methods whose election has the role's name share the lead. A shutdown waits for their calls
  * before it hands the lead over. A yield or a call of {@link #stop()} does not wait: running calls lose the lead, and
- * {@code whenLost} says what happens to them.
+ * {@code whenLost} says what happens to them. No other process gets the lead until they have ended.
  */
 public final class SynodLeaderInitiator
         implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {

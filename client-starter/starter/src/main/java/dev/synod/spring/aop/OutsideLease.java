@@ -21,17 +21,20 @@ final class OutsideLease extends ForwardingSubscriber {
     private final Supplier<@Nullable Scope> ofPublisher;
     private final Deque<LockUse> publisherLocks;
     private final Deque<LockUse> subscriberLocks;
+    private final RunningCode code;
     private volatile @Nullable Emission emission;
 
     OutsideLease(
             CoreSubscriber<? super Object> next,
             Supplier<@Nullable Scope> ofPublisher,
             Deque<LockUse> publisherLocks,
-            Deque<LockUse> subscriberLocks) {
+            Deque<LockUse> subscriberLocks,
+            RunningCode code) {
         super(next);
         this.ofPublisher = ofPublisher;
         this.publisherLocks = publisherLocks;
         this.subscriberLocks = subscriberLocks;
+        this.code = code;
     }
 
     /** Whether the current thread is passing an element to the subscriber. */
@@ -44,7 +47,7 @@ final class OutsideLease extends ForwardingSubscriber {
         super.onSubscribe(new Subscription() {
             @Override
             public void request(long count) {
-                inside(() -> source.request(count));
+                inside(() -> code.run(() -> source.request(count)));
             }
 
             @Override
@@ -76,7 +79,7 @@ final class OutsideLease extends ForwardingSubscriber {
     }
 
     private void outside(Runnable step) {
-        CurrentLease.runIn(CurrentLease.outside(ofPublisher.get()), step);
+        CurrentLease.runIn(CurrentLease.outside(ofPublisher.get()), () -> code.runOutside(step));
     }
 
     /** A subscriber that requests or cancels in {@code onNext} runs the publisher's code again. */

@@ -1,6 +1,7 @@
 package dev.synod.spring.aop;
 
 import dev.synod.client.Lease;
+import dev.synod.client.LeaseLostException;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.transaction.CallerTransaction;
@@ -14,6 +15,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
@@ -22,7 +24,8 @@ import reactor.core.scheduler.Scheduler;
 /**
  * Handles calls that return a publisher. Each subscription calls the method under a lease of its own, or is refused,
  * and keeps the lease until it completes, fails or is cancelled. If it is part of a transaction, it keeps the lease
- * until that has ended. Loaded only if Reactor is on the class path.
+ * until that has ended. After a cancellation, it keeps the lease until its {@link RunningCode} has stopped. Loaded only
+ * if Reactor is on the class path.
  */
 final class ReactorCalls {
 
@@ -46,8 +49,8 @@ final class ReactorCalls {
                     ReactiveTransactionEnd.locks(outer).map(own ->
                             new Subscription(guard, call, watched, transaction, own.orElse(locks), commits)),
                     subscription -> subscription.run(before),
-                    over -> over.end(over.inner.result()),
-                    (over, failure) -> over.end(WorkResult.failed(failure)),
+                    over -> over.end(over.inner.result(), false),
+                    Subscription::fail,
                     Subscription::cancel);
         }));
     }
@@ -67,6 +70,7 @@ final class ReactorCalls {
         private final Deque<LockUse> locks;
 
         private final InnerCommits commits;
+        private final RunningCode code = new RunningCode();
 
         /** The lease of the annotation further outside, which subscribes in its own thread. */
         private final Optional<Lease> outerLease = CurrentLease.current();
@@ -106,8 +110,8 @@ final class ReactorCalls {
                     .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
-                    .transform(Operators.<Object, Object>lift(
-                            (work, next) -> subscriber = new OutsideLease(next, () -> scope, locks, ofSubscriber)))
+                    .transform(Operators.<Object, Object>lift((work, next) ->
+                            subscriber = new OutsideLease(next, () -> scope, locks, ofSubscriber, code)))
                     .contextWrite(context -> context.put(Subscription.class, locks)
                             .put(CallerTransaction.class, transaction)
                             .put(InnerCommits.class, commits));
@@ -146,7 +150,14 @@ final class ReactorCalls {
 
         private Flux<Object> work(Lease granted, OuterLeases before) {
             var removeLease = guard.pass(granted, invocation);
-            Publisher<Object> work = next -> transaction.during(() -> {
+            if (KotlinDetector.isSuspendingFunction(guard.method())) {
+                RunningCoroutines.count(invocation.getArguments(), code);
+            }
+            Publisher<Object> work = next -> code.run(() -> transaction.during(() -> {
+                if (isOver()) { // the subscriber has cancelled since the grant, so the lease may be gone
+                    Operators.complete(next);
+                    return;
+                }
                 var outer = CurrentLease.enter(guard, granted);
                 try {
                     scope = guard.source().isExclusive() ? CurrentLease.scope() : null;
@@ -158,7 +169,7 @@ final class ReactorCalls {
                 } finally {
                     CurrentLease.leave(outer);
                 }
-            });
+            }));
             return Flux.from(work)
                     .doOnNext(value -> ResponseBodies.requireNoWork(guard.method(), value))
                     .onErrorResume(error -> error instanceof OuterLeases.Lost lost && lost.isOf(granted), lost -> {
@@ -166,6 +177,10 @@ final class ReactorCalls {
                         notBegun = Optional.of(WorkResult.failed(lost));
                         return refused(before);
                     });
+        }
+
+        private synchronized boolean isOver() {
+            return isOver;
         }
 
         private Flux<Object> untilLost(Flux<Object> work, Lease granted) {
@@ -204,7 +219,12 @@ final class ReactorCalls {
         Mono<Void> cancel() {
             var next = subscriber;
             boolean isDone = guard.end().publisher().isMultiValue() ? next != null && next.isInOnNext() : hasValue;
-            return end(isDone ? WorkResult.DONE : cancelled());
+            return end(isDone ? WorkResult.DONE : cancelled(), !isDone);
+        }
+
+        Mono<Void> fail(Throwable failure) {
+            boolean isCancelled = guard.whenLost() == WhenLost.CANCEL && failure instanceof LeaseLostException;
+            return end(WorkResult.failed(failure), isCancelled);
         }
 
         private static WorkResult cancelled() {
@@ -212,7 +232,7 @@ final class ReactorCalls {
         }
 
         /** The subscriber continues after this, unless it has cancelled. */
-        Mono<Void> end(WorkResult result) {
+        Mono<Void> end(WorkResult result, boolean isBrokenOff) {
             Lease granted;
             synchronized (this) {
                 isOver = true;
@@ -220,7 +240,8 @@ final class ReactorCalls {
             }
             return granted == null
                     ? Mono.empty()
-                    : ReactiveTransactionEnd.afterCompletion(status -> commits.ended()
+                    : ReactiveTransactionEnd.afterCompletion(status -> (isBrokenOff ? code.stopped() : Mono.empty())
+                            .then(commits.ended())
                             .then(leave(granted, notBegun.orElse(result).after(status))));
         }
 

@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param leaderWait How long leader-only methods that are called while the application starts wait until the cluster
  *     has said who leads. After that time they are skipped.
  * @param drainTimeout How long a shutdown waits for running calls: first for leader-only methods, then for calls under
- *     locks and for scheduled runs. If these end in time, Spring's tasks keep the session for as long again.
+ *     locks and for scheduled runs. Calls that take longer keep their locks and leads until they or the JVM end.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(

@@ -6,6 +6,7 @@ import dev.synod.client.LeaseLostException;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
+import dev.synod.spring.aop.Polling;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
@@ -15,13 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
-/** What {@code whenLost = CANCEL} does to a publisher, and what it leaves alone. */
+/** What a cancellation does to a publisher and its lock, and what it leaves alone. */
 class CancelledPublisherTest {
 
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(20);
@@ -135,6 +139,84 @@ class CancelledPublisherTest {
             assertThat(cluster.story).endsWith("worked", "told");
             assertThat(seen).isEmpty();
         });
+    }
+
+    /** A cancellation interrupts the thread, which JDBC and {@code join} ignore. */
+    @ParameterizedTest
+    @ValueSource(strings = {"in the method", "while it subscribes", "on a scheduler", "after a delay"})
+    void aCancelledPublisherKeepsItsLockWhileItsCodeRuns(String where) {
+        var step = new BlockingStep();
+        var blocking = Mono.fromSupplier(step).flux();
+        Supplier<Flux<Integer>> body = switch (where) {
+            case "in the method" -> () -> Flux.just(step.get());
+            case "while it subscribes" -> () -> blocking;
+            case "on a scheduler" -> () -> blocking.subscribeOn(Schedulers.boundedElastic());
+            default -> () -> Mono.delay(Duration.ofMillis(1))
+                    .publishOn(Schedulers.boundedElastic())
+                    .thenMany(blocking);
+        };
+        with(importer -> {
+            var subscription = importer.run(body).subscribe(seen::add, failed::complete);
+            step.hasBegun.join();
+
+            subscription.dispose();
+
+            isReleasedOnlyAfter(step);
+        });
+    }
+
+    @Test
+    void aPublisherThatALossHasCancelledKeepsItsLockWhileItsCodeRuns() {
+        var step = new BlockingStep();
+        with(importer -> {
+            importer.run(() -> Mono.fromSupplier(step).subscribeOn(Schedulers.boundedElastic()).flux())
+                    .subscribe(seen::add, failed::complete);
+            step.hasBegun.join();
+
+            cluster.holdOf("import").lose();
+
+            isReleasedOnlyAfter(step);
+            assertThat(failed).succeedsWithin(LONG_ENOUGH).isInstanceOf(LeaseLostException.class);
+        });
+    }
+
+    /** The subscriber's task could wait for the same lock. */
+    @Test
+    void aCancelledPublisherDoesNotWaitForTheCodeOfItsSubscriber() {
+        var step = new BlockingStep();
+        with(importer -> {
+            importer.run(() -> Flux.just(1).concatWith(Flux.never()))
+                    .publishOn(Schedulers.boundedElastic())
+                    .next()
+                    .subscribe(first -> seen.add(step.get()));
+
+            AnnotationsTest.await(() -> cluster.story.contains("released import"));
+            assertThat(seen).isEmpty();
+            step.mayEnd.complete(1);
+        });
+    }
+
+    /** The release is asynchronous, so a look right after the cancellation would show nothing. */
+    private void isReleasedOnlyAfter(BlockingStep step) {
+        try {
+            assertThat(Polling.until(() -> cluster.story.contains("released import"), Duration.ofMillis(200)))
+                    .isFalse();
+        } finally {
+            step.mayEnd.complete(1);
+        }
+        AnnotationsTest.await(() -> cluster.story.contains("released import"));
+    }
+
+    private static final class BlockingStep implements Supplier<Integer> {
+
+        final CompletableFuture<Boolean> hasBegun = new CompletableFuture<>();
+        final CompletableFuture<Integer> mayEnd = new CompletableFuture<>();
+
+        @Override
+        public Integer get() {
+            hasBegun.complete(true);
+            return mayEnd.join();
+        }
     }
 
     private void with(Consumer<Importer> test) {
