@@ -9,31 +9,40 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Runs the method only if this process leads an election. The process is a candidate from the moment the application is
- * ready until it shuts down. A parameter of type {@link Leadership} receives the lead.
+ * Runs a method, or a {@code SmartLifecycle} bean, only at the instance that leads an election.
  *
- * <p>If the method is called while the application starts, by a runner, a scheduler or a listener of
- * {@code ApplicationReadyEvent}, the process becomes a candidate at once, and the call waits until the cluster has said
- * who leads, at most {@code synod.client.leader-wait}. So of several processes that start, one does the work. Calls
- * before the context has started, such as in {@code @PostConstruct}, are skipped.
+ * <pre>{@code
+ * @LeaderOnly("inbox") @Scheduled(fixedDelay = 1_000)
+ * public void poll() { ... }
+ * }</pre>
  *
- * <p>On shutdown, the process waits for running calls, at most {@code synod.client.drain-timeout}, and then hands the
- * lead over. Calls that are still running lose the lead first, and {@code whenLost} says what happens to them. The
- * hand-over is a release, so actions of {@code Leadership.onLost} do not run.
+ * <p>At other instances a call is skipped, or does what {@link #otherwise} says. A method that answers web requests
+ * gives 503 there. A message listener is refused at the start, since it would acknowledge the messages that it skips. A
+ * parameter of type {@link Leadership} receives the lead.
+ *
+ * <p>On the class of a {@code SmartLifecycle} bean, or on its {@code start()}, the annotation starts the bean when the
+ * instance begins to lead. It stops the bean when the lead is lost, and before it is handed over. A {@code start()}
+ * that throws is repeated every 5 s.
+ *
+ * <p>An instance is a candidate from the moment the application is ready. A call while it starts, by a runner or a
+ * scheduler, waits until the cluster has said who leads, at most {@code synod.client.leader-wait}. Calls before the
+ * context has started, such as from {@code @PostConstruct}, are skipped. At a shutdown no more calls begin, and the
+ * lead is handed over when the running ones have ended.
+ *
+ * <p>With {@code @Scheduled(cron = ...)}, a new leader makes up a firing that fell while its dead predecessor's session
+ * was running out. It does not repeat a run that the predecessor had begun: {@link OncePerCluster} does.
  *
  * <p>If the method also needs a run, a lock or a permit, the lead is checked again when the call has them. If it is
- * lost by then, the method does not begin, and {@code otherwise} applies. The run is recorded as skipped, and nobody
- * repeats it. But the call fails if {@code whenLost} has ended its wait, or if the run is lost too.
+ * lost by then, the method does not begin, and {@code otherwise} applies. As with {@link DistributedLock}, a call fails
+ * if it returns a response whose body is computed later.
  *
- * <p>As with {@link DistributedLock}, a call fails if it returns a response whose body is computed later.
- *
- * <p>It does not protect what the method writes. Leadership is checked when the method is called; a process that pauses
- * during the call may wake up when another one already leads. {@link Fenced} rejects its late writes.
+ * <p>It does not protect what the method writes. An instance that pauses during the call may wake up when another one
+ * already leads. {@link Fenced} rejects its late writes.
  */
 @Documented
 @Reflective(MethodHints.class)
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Target({ElementType.METHOD, ElementType.TYPE})
 public @interface LeaderOnly {
 
     /**

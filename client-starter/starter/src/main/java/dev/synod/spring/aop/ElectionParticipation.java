@@ -44,6 +44,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     private final RunningCalls running = new RunningCalls();
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
     private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> followers = new CopyOnWriteArrayList<>();
 
     /** Null while no calls are allowed: before the application is ready, and after it began to shut down. */
     private volatile @Nullable Candidacy open;
@@ -122,7 +123,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
             var entered = elections.get().stand(election);
             entered.keepLeadWhile(() -> !running.areOver());
             entered.onGranted(this::watch);
-            entered.onGranted(lead -> listeners.forEach(listener -> listener.accept(lead)));
+            entered.onGranted(lead -> {
+                lead.onLost(this::changed);
+                changed();
+                listeners.forEach(listener -> listener.accept(lead));
+            });
             candidacy = entered;
         } else if (before == null) {
             candidacy.standAgain();
@@ -133,6 +138,16 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
             awaited.timers().after(awaited.patience(), () -> giveUp(awaited));
             candidacy.onDecided(() -> awaited.said().complete(true));
         }
+        changed();
+    }
+
+    /** Runs a quick action each time that {@link #leadership} may have changed, except by a withdrawal. */
+    void onChange(Runnable action) {
+        followers.add(action);
+    }
+
+    private void changed() {
+        followers.forEach(Runnable::run);
     }
 
     private void giveUp(FirstAnswer awaited) {
@@ -150,6 +165,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
             awaited.said().complete(true);
         }
         open = null;
+        changed();
     }
 
     @Override

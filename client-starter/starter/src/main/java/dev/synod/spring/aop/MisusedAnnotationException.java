@@ -11,8 +11,12 @@ public final class MisusedAnnotationException extends IllegalStateException {
     private final String remedy;
 
     public MisusedAnnotationException(Method method, String problem, String remedy) {
-        super(named(method) + " " + problem + ". " + remedy);
-        this.problem = named(method) + " " + problem + ".";
+        this(named(method), problem, remedy);
+    }
+
+    MisusedAnnotationException(String annotated, String problem, String remedy) {
+        super(annotated + " " + problem + ". " + remedy);
+        this.problem = annotated + " " + problem + ".";
         this.remedy = remedy;
     }
 

@@ -12,6 +12,7 @@ import dev.synod.spring.aop.AbandonedRuns;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.AnnotationValidator;
 import dev.synod.spring.aop.JobRunner;
+import dev.synod.spring.aop.LifecycleAdvisor;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Clock;
@@ -78,6 +79,17 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static DefaultPointcutAdvisor synodLeaderOnlyAdvisor(SynodAdvisors advice) {
             return advice.leaderOnly();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static LifecycleAdvisor synodLifecycleAdvisor(SynodAdvisors advice, ConfigurableListableBeanFactory beans) {
+            var threads = SingletonSupplier.of(() -> beans.getBean(ClientExecutors.class).executor());
+            return new LifecycleAdvisor(
+                    advice.elections(),
+                    new AnnotationTexts(beans),
+                    beans.getBeanProvider(Timers.class)::getObject,
+                    task -> threads.obtain().execute(task));
         }
 
         @Bean

@@ -36,6 +36,7 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.ResponseEntity;
@@ -84,6 +85,9 @@ class MisuseTest {
                 of(NoDuration.class, NoDuration::new, "has waitAtMost = 'soon'"),
                 of(NoUnit.class, NoUnit::new, "has waitAtMost = '5', a number without a unit"),
                 of(LedFactory.class, LedFactory::new, "is a @Bean method"),
+                of(LedClass.class, LedClass::new, "has @LeaderOnly, but is no SmartLifecycle"),
+                of(LedStop.class, LedStop::new, "must run after the lead is lost"),
+                of(LedFinal.class, LedFinal::new, "is final, so a Spring proxy cannot let it follow the lead"),
                 of(LedListener.class, LedListener::new, "is a message listener"),
                 of(LedInterface.class, LedInterface::new, "is a message listener"),
                 of(SkippingListener.class, SkippingListener::new, "is a message listener"),
@@ -288,6 +292,33 @@ class MisuseTest {
         public Runnable seed() {
             return () -> {};
         }
+    }
+
+    @LeaderOnly("reports")
+    static class LedClass {}
+
+    static class LedStop implements Lifecycle {
+        @Override
+        public void start() {}
+
+        @Override
+        @LeaderOnly("reports")
+        public void stop() {}
+
+        @Override
+        public boolean isRunning() {
+            return false;
+        }
+    }
+
+    @LeaderOnly("reports")
+    static class LedFinal extends PhasedLifecycle {
+        LedFinal() {
+            super(0);
+        }
+
+        @Override
+        protected void end() {}
     }
 
     static class LedListener {
