@@ -30,7 +30,8 @@ final class Likeness {
     static final Set<String> REPRESENTATION = Set.of(
             "StateMeter.steps", "StateMeter.rules", "TopicTable.mayTrim", "SessionEntry.hasEnded",
             "LockQueue.counts", "LockQueue.nextTicket", "Placed.ticket", "ElectionEntry.view",
-            "ReleasedHoldIds.inOrder", "ReleasedHoldIds.oldest", "ReleasedHoldIds.table");
+            "ReleasedHoldIds.inOrder", "ReleasedHoldIds.oldest", "ReleasedHoldIds.table",
+            "CoordinationState.sections", "TablesCodec.sections");
 
     /** For looking up only: nothing walks along them, so their order decides nothing. */
     static final Set<String> UNORDERED = Set.of(

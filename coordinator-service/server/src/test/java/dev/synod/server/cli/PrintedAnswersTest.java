@@ -55,6 +55,16 @@ class PrintedAnswersTest {
     }
 
     @Test
+    void aHoldWithAnEndTimeIsShownWithWhatIsLeftOfIt() {
+        var end = "\"keptUntil\":\"%s\",\"released\":true,".formatted(Instant.now().plusSeconds(49 * 3_600 + 600));
+        var kept = ledger.replace("\"state\"", end + "\"state\"");
+        instance.answers("GET /v1/locks?", "{\"locks\":[" + kept + "]}").answers("GET /v1/locks/ledger", kept);
+
+        assertThat(instance.run("locks").said()).contains("billing-0@1042 (released, 2d 1h left)");
+        assertThat(instance.run("locks", "ledger").said()).contains("held (released, 2d 1h left)");
+    }
+
+    @Test
     void aLockIsShownWithItsQueue() {
         instance.answers("GET /v1/locks/ledger", ledger);
 

@@ -338,6 +338,23 @@ class OthersSessionsTest {
         assertThat(coordinator.submitted()).hasSize(before + 3);
     }
 
+    @Test
+    void aHoldWithAnEndTimeBelongsToItsCallerAlsoAfterItsSession() {
+        var path = "/v1/locks/{name}.kept/holds/h";
+        var body = "{\"session\":\"{session}\",\"keepFor\":\"1h\"}";
+        call(OWNER, "PUT", path, body).is(200);
+        call(OWNER, "DELETE", "/v1/sessions/{session}", "").is(204);
+
+        call(NAMESAKE, "PUT", path, body).is(ProblemType.FORBIDDEN);
+        call(NEIGHBOUR, "DELETE", path + "?keepFor=0s", "").is(ProblemType.FORBIDDEN);
+        call(NEIGHBOUR, "DELETE", path, "").is(ProblemType.FORBIDDEN);
+        call(OWNER, "DELETE", path + "?keepFor=30", "").is(ProblemType.INVALID_REQUEST);
+        call(OWNER, "DELETE", path + "?keepFor=30m", "").is(204);
+        call(OWNER, "GET", path, "").is(200);
+        call(OPERATOR, "DELETE", path, "").is(204);
+        call(OWNER, "GET", path, "").is(ProblemType.NO_SUCH_HOLD);
+    }
+
     /** Otherwise it would get the fencing token, and two callers would believe that they hold the lock. */
     @ParameterizedTest
     @ValueSource(strings = {NEIGHBOUR, OPERATOR})
