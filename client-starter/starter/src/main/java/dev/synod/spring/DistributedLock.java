@@ -125,6 +125,12 @@ public @interface DistributedLock {
      */
     String waitAtMost() default "5s";
 
+    /**
+     * Whether the method must read what the last holder has committed. With {@code false}, nothing that the caller has
+     * open is refreshed or refused: for a method that reads nothing from the caller's database. Default: true.
+     */
+    boolean refresh() default true;
+
     /** What a call does if the lock is not free in time. Default: it throws {@code LockUnavailableException}. */
     Otherwise otherwise() default Otherwise.FAIL;
 

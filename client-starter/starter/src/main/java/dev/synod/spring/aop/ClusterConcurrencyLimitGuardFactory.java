@@ -29,6 +29,7 @@ final class ClusterConcurrencyLimitGuardFactory implements MethodGuardFactory {
                 name(annotation.name(), method),
                 permits(annotation.limit(), method),
                 context.texts().duration("waitAtMost", annotation.waitAtMost(), method),
+                false,
                 context);
         // No parameter receives the permit: a HeldLock is that of @DistributedLock.
         return new InvocationRules(

@@ -34,7 +34,7 @@ final class DistributedLockGuardFactory implements MethodGuardFactory {
         var options = options(annotation, method);
         var wait = context.texts().duration("waitAtMost", annotation.waitAtMost(), method);
         warnOfLostRepeats(method, options.lockDelay(), wait);
-        var source = new LockSource(name, options, wait, context);
+        var source = new LockSource(name, options, wait, RefreshAdvisor.isWanted(method), context);
         return new InvocationRules(annotation.otherwise(), annotation.fallback(), annotation.whenLost(), HeldLock.class)
                 .guard(method, target, source);
     }

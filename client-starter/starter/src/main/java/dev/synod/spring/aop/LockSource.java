@@ -20,14 +20,16 @@ final class LockSource implements LeaseSource {
     private final NameTemplate name;
     private final LockOptions options;
     private final Duration wait;
+    private final boolean protectsData;
     private final Supplier<TransactionalLocks> locks;
     private final RunningCalls running;
     private final Executor threads;
 
-    LockSource(NameTemplate name, LockOptions options, Duration wait, Context context) {
+    LockSource(NameTemplate name, LockOptions options, Duration wait, boolean protectsData, Context context) {
         this.name = name;
         this.options = options;
         this.wait = wait;
+        this.protectsData = protectsData;
         locks = () -> context.locks().get().writtenAs(name.toString());
         running = context.running();
         threads = context.threads();
@@ -42,7 +44,9 @@ final class LockSource implements LeaseSource {
         running.begin();
         Optional<LockUse> held = Optional.empty();
         try {
-            held = locks.get().tryAcquireForCall(lock, options, wait);
+            held = protectsData
+                    ? locks.get().tryAcquireForData(lock, options, wait)
+                    : locks.get().tryAcquireForCall(lock, options, wait);
             return held;
         } catch (SynodException.Refused refused) {
             if (options.mode() == Mode.PERMIT && refused.type() == ProblemType.HOLD_CONFLICT) {

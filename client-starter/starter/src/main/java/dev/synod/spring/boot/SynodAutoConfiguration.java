@@ -14,7 +14,10 @@ import dev.synod.spring.aop.AnnotationValidator;
 import dev.synod.spring.aop.JobRunner;
 import dev.synod.spring.aop.LifecycleAdvisor;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
+import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.jpa.EntityManagers;
+import dev.synod.spring.transaction.EarlierReads;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -22,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -114,6 +118,20 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static DefaultPointcutAdvisor synodCausalEventAdvisor(SynodAdvisors advice) {
             return advice.causalEvent();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static DefaultPointcutAdvisor synodRefreshAdvisor() {
+            return RefreshAdvisor.create();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnClass(
+                name = {"jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder"})
+        static BeanPostProcessor synodCacheBypass() {
+            return EntityManagers.bypassingCaches(EarlierReads::isUnderLock);
         }
 
         @Bean

@@ -1,5 +1,6 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.transaction.CallerScope;
 import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.ListenerPhase;
 import java.sql.Connection;

@@ -6,6 +6,9 @@ import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.aop.RefreshAdvisor;
+import dev.synod.spring.transaction.CallerScope;
+import dev.synod.spring.transaction.EarlierReads;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +105,9 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var guard = guards.of(method, type(call));
             var ofCaller = ((ProxyMethodInvocation) call).getUserAttribute(Outside.CONNECTION);
             explained(lease, () -> tokens.forEach((name, token) -> guard.guard(name, token, ofCaller)));
+            if (names.refreshes(method)) {
+                EarlierReads.refresh(tokens);
+            }
             CurrentLease.requireEnclosingValid(); // the connection and the row may have taken long
             return guard.firings().proceed(call, method);
         }
@@ -112,6 +118,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
 
         private final AnnotationTexts texts;
         private final Map<Method, Optional<NameTemplate>> templates = new ConcurrentHashMap<>();
+        private final Map<Method, Boolean> refreshing = new ConcurrentHashMap<>();
 
         FencedNames(AnnotationTexts texts) {
             this.texts = texts;
@@ -123,6 +130,10 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             return template.isEmpty()
                     ? lease.fencingTokens()
                     : Map.of(template.get().of(arguments), lease.fencingToken());
+        }
+
+        boolean refreshes(Method method) {
+            return refreshing.computeIfAbsent(method, RefreshAdvisor::isWanted);
         }
 
         Optional<NameTemplate> template(Method method) {

@@ -1,5 +1,6 @@
 package dev.synod.spring.transaction;
 
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -30,6 +31,11 @@ public final class JdbcTransactions {
     private static boolean hasTransaction(DataSource database, ConnectionHolder holder) {
         boolean isOfJpa = !holder.isSynchronizedWithTransaction();
         return isOfJpa || new Probe().hasTransactionIn(database);
+    }
+
+    /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} was never used. */
+    static boolean isUnused(Connection connection) {
+        return connection.toString().contains("Lazy Connection proxy");
     }
 
     /** The connections that transaction managers have bound to this thread. */

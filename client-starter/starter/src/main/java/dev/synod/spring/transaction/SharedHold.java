@@ -6,6 +6,7 @@ import dev.synod.client.LockOptions;
 import dev.synod.client.LockOptions.Mode;
 import dev.synod.client.SynodException;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ final class SharedHold {
     private final Set<String> locks;
     private final LockOptions options;
     private final Consumer<SharedHold> onReleased;
+    private volatile Optional<EarlierReads> earlierReads = Optional.empty();
     private int users = 1;
 
     /** Number of users whose calls have returned, but whose work continues in other threads. */
@@ -40,6 +42,18 @@ final class SharedHold {
     /** Whether it holds one of these locks of this cluster. */
     boolean hasAny(Object ofCluster, Set<String> names) {
         return cluster.equals(ofCluster) && !Collections.disjoint(locks, names);
+    }
+
+    /** Notes what the current thread has open, if this is the first user that protects data with the hold. */
+    void noteEarlierReads() {
+        if (earlierReads.isEmpty()) {
+            earlierReads = Optional.of(EarlierReads.ofThread());
+        }
+    }
+
+    /** Empty if the lock protects no data. */
+    Optional<EarlierReads> earlierReads() {
+        return earlierReads;
     }
 
     HeldLock held() {

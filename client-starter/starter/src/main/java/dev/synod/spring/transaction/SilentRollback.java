@@ -13,9 +13,6 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
  */
 final class SilentRollback {
 
-    /** Only its text tells that a connection of a {@code LazyConnectionDataSourceProxy} was never used. */
-    private static final String UNUSED = "Lazy Connection proxy";
-
     private SilentRollback() {}
 
     /** Call this before a commit. After it, the result tells whether that commit has ended an aborted transaction. */
@@ -27,6 +24,11 @@ final class SilentRollback {
         return () -> !aborted.stream().allMatch(SilentRollback::isAborted);
     }
 
+    /** Whether it is a transaction of PostgreSQL that has made no statement yet, or can make no more. */
+    static boolean isIdleOrAborted(ConnectionHolder holder) {
+        return ofPostgres(holder).filter(it -> it.getTransactionState() != TransactionState.OPEN).isPresent();
+    }
+
     private static boolean isAborted(BaseConnection connection) {
         return connection.getTransactionState() == TransactionState.FAILED;
     }
@@ -34,7 +36,7 @@ final class SilentRollback {
     private static Optional<BaseConnection> ofPostgres(ConnectionHolder holder) {
         try {
             var connection = holder.getConnection();
-            return !connection.toString().contains(UNUSED) && connection.isWrapperFor(BaseConnection.class)
+            return !JdbcTransactions.isUnused(connection) && connection.isWrapperFor(BaseConnection.class)
                     ? Optional.of(connection.unwrap(BaseConnection.class))
                     : Optional.empty();
         } catch (SQLException | RuntimeException noConnection) {

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  *
  * <p>A lock that was acquired here and not released yet is not shared with annotated calls, since any thread may
  * release it. They wait for it as other processes do.
+ *
+ * <p>A grant refreshes the JPA entities that the thread has loaded, and fails if the thread would still read old data:
+ * see {@link dev.synod.spring.DistributedLock}.
  */
 public final class TransactionalLocks implements Locks {
 
@@ -39,30 +42,27 @@ public final class TransactionalLocks implements Locks {
     /** The holds of all threads. */
     private final Set<SharedHold> granted;
 
-    private final OpenInViewWarning openInView;
-
-    private TransactionalLocks(Locks locks, Object cluster, Set<SharedHold> granted, OpenInViewWarning openInView) {
+    private TransactionalLocks(Locks locks, Object cluster, Set<SharedHold> granted) {
         this.locks = locks;
         this.cluster = cluster;
         this.granted = granted;
-        this.openInView = openInView;
     }
 
     /** These locks, kept until the transaction has ended. */
     public static TransactionalLocks of(Locks locks) {
         return locks instanceof TransactionalLocks already
                 ? already
-                : new TransactionalLocks(locks, locks, ConcurrentHashMap.newKeySet(), new OpenInViewWarning());
+                : new TransactionalLocks(locks, locks, ConcurrentHashMap.newKeySet());
     }
 
     /** The same with other locks behind them, for example observed ones. */
     public TransactionalLocks behind(UnaryOperator<Locks> wrapper) {
-        return new TransactionalLocks(wrapper.apply(locks), cluster, granted, openInView);
+        return new TransactionalLocks(wrapper.apply(locks), cluster, granted);
     }
 
     @Override
     public TransactionalLocks writtenAs(String template) {
-        return new TransactionalLocks(locks.writtenAs(template), cluster, granted, openInView);
+        return new TransactionalLocks(locks.writtenAs(template), cluster, granted);
     }
 
     /**
@@ -83,17 +83,40 @@ public final class TransactionalLocks implements Locks {
      */
     @Override
     public Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
-        return take(new TreeSet<>(List.of(lock)), options, wait, false).map(use -> use);
+        return take(new TreeSet<>(List.of(lock)), options, wait, false)
+                .map(use -> options.mode() == Mode.PERMIT ? use : refreshed(use));
     }
 
     @Override
     public Optional<HeldLock> tryAcquireAll(SortedSet<String> names, Duration wait) {
-        return take(names, LockOptions.EXCLUSIVE, wait, false).map(use -> use);
+        return take(names, LockOptions.EXCLUSIVE, wait, false).map(TransactionalLocks::refreshed);
     }
 
-    /** As {@link #tryAcquire}, for an annotated call, whose hold the calls inside it may share. */
+    /** As {@link #tryAcquire}, for an annotated call, whose hold the calls inside it may share. Refreshes nothing. */
     public Optional<LockUse> tryAcquireForCall(String lock, LockOptions options, Duration wait) {
         return take(new TreeSet<>(List.of(lock)), options, wait, true);
+    }
+
+    /** The same for a call that will use {@link EarlierReads#refresh} when its transaction has begun. */
+    public Optional<LockUse> tryAcquireForData(String lock, LockOptions options, Duration wait) {
+        return tryAcquireForCall(lock, options, wait).map(use -> prepared(use, use.hold()::noteEarlierReads));
+    }
+
+    private static HeldLock refreshed(LockUse use) {
+        return prepared(use, () -> {
+            use.hold().noteEarlierReads();
+            EarlierReads.refresh();
+        });
+    }
+
+    private static LockUse prepared(LockUse use, Runnable preparation) {
+        try {
+            preparation.run();
+            return use;
+        } catch (RuntimeException | Error failed) {
+            use.release();
+            throw failed;
+        }
     }
 
     @Override
@@ -130,9 +153,6 @@ public final class TransactionalLocks implements Locks {
     private Optional<LockUse> take(
             SortedSet<String> names, LockOptions options, Duration wait, boolean isOfCall) {
         TransactionEnd.requireKnown();
-        if (options.mode() == Mode.EXCLUSIVE) {
-            openInView.check(names);
-        }
         long deadline = System.nanoTime() + Timers.finite(wait).toNanos();
         var parts = new ArrayList<SharedHold>();
         var missing = new TreeSet<>(names);
@@ -155,6 +175,7 @@ public final class TransactionalLocks implements Locks {
                 }
             }
             if (!missing.isEmpty()) {
+                EarlierReads.releaseIdleConnections();
                 var left = parts.isEmpty() ? wait : Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
                 var answer = missing.size() == 1
                         ? locks.tryAcquire(missing.first(), options, left)

@@ -20,7 +20,32 @@ public final class UnsynchronizedTransactions {
     private static final Pattern DATABASES =
             Pattern.compile("org\\.springframework\\.(jdbc|orm|data|transaction\\.jta)\\..+");
 
+    /** What the transaction managers of Kafka, JMS and RabbitMQ bind. */
+    private static final Pattern MESSAGES = Pattern.compile("org\\.springframework\\.(kafka|jms|amqp)\\..+");
+
     private UnsynchronizedTransactions() {}
+
+    /** Whether a resource of the thread is a transaction of messages. */
+    static boolean isOfMessages(Object resource) {
+        return resource instanceof ResourceHolderSupport holder
+                && holder.isSynchronizedWithTransaction()
+                && MESSAGES.matcher(holder.getClass().getName()).matches();
+    }
+
+    /**
+     * Checks that work under a lock has another transaction than one of messages that began before the lock.
+     *
+     * @throws IllegalStateException if not
+     */
+    static void requireNotAlone() {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            throw new IllegalStateException("the lock is acquired in a transaction of Kafka, JMS or RabbitMQ, whose end"
+                    + " nobody is told. It would be released before the messages are committed. Acquire it before that"
+                    + " transaction begins, or call setTransactionSynchronization(SYNCHRONIZATION_ALWAYS) on its"
+                    + " transaction manager. If the lock only protects a database, make the locked method"
+                    + " @Transactional with the manager of that database");
+        }
+    }
 
     /** Whether this manager begins such transactions. */
     public static boolean areBegunBy(AbstractPlatformTransactionManager manager) {

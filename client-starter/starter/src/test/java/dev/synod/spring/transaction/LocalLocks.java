@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The locks of a cluster with one process. As in a cluster, they do not belong to a thread. */
-final class LocalLocks implements Locks {
+public final class LocalLocks implements Locks {
 
     private final Map<String, Hold> held = new HashMap<>();
     private long tokens;
@@ -24,7 +24,7 @@ final class LocalLocks implements Locks {
         return !held.containsKey(lock);
     }
 
-    synchronized boolean isAnyHeld() {
+    public synchronized boolean isAnyHeld() {
         return !held.isEmpty();
     }
 

@@ -1,6 +1,5 @@
 package dev.synod.spring.transaction;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,9 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -36,18 +33,12 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.persistence.autoconfigure.EntityScan;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.web.context.request.ServletWebRequest;
 
 /**
  * A lock that is taken and released inside a transaction of the caller protects its data until that transaction has
@@ -191,30 +182,6 @@ abstract class TransactionContract {
 
     private interface Trial {
         void run(Shop shop, LocalLocks locks) throws Exception;
-    }
-
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void theLogWarnsOnceOfEntitiesThatOutliveALock(CapturedOutput log) {
-        with(Access.JPA, (shop, locks) -> {
-            shop.transaction().executeWithoutResult(status -> shop.stock().takeLocked());
-            shop.locks().acquire("stock", WAIT).close();
-            assertThat(log).doesNotContain("open-in-view");
-
-            var manager = (JpaTransactionManager) requireNonNull(shop.transaction().getTransactionManager());
-            var view = new OpenEntityManagerInViewInterceptor();
-            view.setEntityManagerFactory(manager.getEntityManagerFactory());
-            var request = new ServletWebRequest(new MockHttpServletRequest());
-            view.preHandle(request);
-            try {
-                shop.stock().takeLocked();
-                shop.locks().acquire("stock", WAIT).close();
-            } finally {
-                view.afterCompletion(request, null);
-            }
-
-            assertThat(log).containsOnlyOnce("spring.jpa.open-in-view=false");
-        });
     }
 
     private void with(Access access, Trial trial) {

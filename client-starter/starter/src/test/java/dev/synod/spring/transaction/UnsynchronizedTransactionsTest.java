@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -16,6 +18,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
+import org.springframework.kafka.mock.MockProducerFactory;
 import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
@@ -63,6 +66,20 @@ class UnsynchronizedTransactionsTest {
                     return new KafkaTransactionManager<>(producers);
                 })
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void aLockIsRefusedInATransactionOfMessagesAlone() {
+        var producer = new MockProducer<>(true, null, new StringSerializer(), new StringSerializer());
+        producer.initTransactions();
+        var manager = new KafkaTransactionManager<>(new MockProducerFactory<>((id, prefix) -> producer, "shop-"));
+        var messages = new TransactionTemplate(manager);
+        messages.executeWithoutResult(status -> {
+            assertRefused(() -> locks.acquire("ledger", Duration.ZERO));
+            new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:told")))
+                    .executeWithoutResult(inner -> locks.acquire("ledger", Duration.ZERO).close());
+        });
+        assertThat(cluster.isAnyHeld()).isFalse();
     }
 
     /** The manager is no bean, so the start could not see it. */

@@ -1,11 +1,11 @@
-package dev.synod.spring.fence;
+package dev.synod.spring.transaction;
 
 import java.util.List;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** What Spring keeps for a caller with {@code SUPPORTS}, {@code NOT_SUPPORTED} or another database's transaction. */
-final class CallerScope {
+public final class CallerScope {
 
     private CallerScope() {}
 
@@ -13,7 +13,7 @@ final class CallerScope {
      * Suspends it for the work, as Spring does for a new transaction. That returns the connections of the caller's
      * queries to their pools, so the work needs no second one. And a routing DataSource does not choose a standby.
      */
-    static void outside(Runnable work) {
+    public static void outside(Runnable work) {
         boolean isSynchronized = TransactionSynchronizationManager.isSynchronizationActive();
         List<TransactionSynchronization> suspended =
                 isSynchronized ? TransactionSynchronizationManager.getSynchronizations() : List.of();
