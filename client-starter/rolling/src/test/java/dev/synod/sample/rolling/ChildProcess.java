@@ -89,6 +89,24 @@ final class ChildProcess implements AutoCloseable {
         await("killed", Duration.ofSeconds(20), () -> !process.isAlive());
     }
 
+    /** Whether SIGSTOP has stopped it. */
+    boolean isStopped() {
+        return run("ps", "-o", "state=", "-p", Long.toString(process.pid())).startsWith("T");
+    }
+
+    /** SIGCONT. */
+    void resume() {
+        run("kill", "-CONT", Long.toString(process.pid()));
+    }
+
+    private static String run(String... command) {
+        try (var output = new ProcessBuilder(command).start().inputReader()) {
+            return String.join("\n", output.lines().toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     void startAgain() {
         process = launch();
     }
