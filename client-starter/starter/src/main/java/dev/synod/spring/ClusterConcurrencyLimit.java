@@ -10,12 +10,21 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Limits how many calls work at the same time in the whole cluster. Spring's own {@code @ConcurrencyLimit} counts the
- * calls of one process. All methods with the same name share one limit, and calls inside such a call count as one.
+ * Limits how many calls work at the same time in the whole cluster.
+ *
+ * <pre>{@code
+ * @ClusterConcurrencyLimit(name = "reports", limit = 3, waitAtMost = "10s")
+ * public Report render(long customer) {
+ *     return renderer.render(customer);
+ * }
+ * }</pre>
+ *
+ * <p>All methods with the same name share one limit, and calls inside such a call count as one. Spring's own
+ * {@code @ConcurrencyLimit} counts the calls of one process.
  *
  * <p>A call counts until its work has ended: with a stage, a future or a publisher, until that is complete, and in a
- * transaction of the caller, until that has ended too. If a process dies, its calls count until its session expires.
- * Publishers and suspending functions in one transaction share a place, even if they work in parallel.
+ * transaction of the caller, until that has ended too. If a process dies, its calls count until its session expires. A
+ * call outside a transaction returns its idle database connection before it waits.
  *
  * <p>If a deployment changes the limit, the old one applies to all processes until no such call works for a moment. If
  * there is always one, change the name together with the limit: until the deployment is over, both count separately.
