@@ -133,7 +133,7 @@ public final class NameTemplate {
     }
 
     /** Whether the name is the same for each call. */
-    boolean isConstant() {
+    public boolean isConstant() {
         return constant.isPresent();
     }
 

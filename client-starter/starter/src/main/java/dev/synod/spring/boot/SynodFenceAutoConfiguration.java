@@ -9,11 +9,13 @@ import dev.synod.spring.fence.FencedInterceptor;
 import dev.synod.spring.fence.TableInitializer;
 import dev.synod.spring.fence.TableSchema;
 import jakarta.servlet.Filter;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.aopalliance.aop.Advice;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,6 +41,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /** Configures fencing in the application's database, if it has one. */
@@ -69,8 +73,9 @@ public final class SynodFenceAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static DefaultPointcutAdvisor synodFenceInsideAdvisor(
             ConfigurableListableBeanFactory beans) {
+        UnaryOperator<String> inNamespace = name -> name;
         return advisor(
-                FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans)),
+                FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans), inNamespace),
                 Ordered.LOWEST_PRECEDENCE);
     }
 
@@ -130,6 +135,13 @@ public final class SynodFenceAutoConfiguration {
                         "Define a bean 'new FenceGuard(dataSource)' for one database, or mark one as @Primary.");
             }
             return new FenceFilter(() -> guard);
+        }
+
+        @Bean
+        SmartInitializingSingleton synodFencedRequests(ObjectProvider<ConfigurableTransactionManager> managers) {
+            return () -> managers.stream()
+                    .filter(PlatformTransactionManager.class::isInstance)
+                    .forEach(manager -> manager.addListener(FenceFilter.TRANSACTIONS));
         }
     }
 }

@@ -10,8 +10,8 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  * @param initialize When to create the table synod_fence at start-up.
  * @param filter Whether to check the fencing tokens that requests send in the header Synod-Fence, and to answer 412 if
  *     one is stale. Larger tokens than the known ones are accepted, so enable it only if every caller may hold the
- *     locks. It needs servlets and a JDBC DataSource. It checks a request when it arrives; to check it at the commit
- *     too, call FenceFilter.guard(request) in the handler's transaction.
+ *     locks. It needs servlets and a JDBC DataSource. It checks a request when it arrives, and again before the
+ *     commit of each of its transactions.
  */
 @ConfigurationProperties("synod.client.fence")
 public record SynodFenceProperties(

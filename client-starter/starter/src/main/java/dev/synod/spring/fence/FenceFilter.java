@@ -8,10 +8,17 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -19,13 +26,25 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * stale, also if the handler finds that out later, and 400 if the header is invalid. A larger token than the known one
  * is stored as the new largest, so only let callers through that may hold the lock.
  *
- * <p>That alone does not stop a slow request which a newer holder's request overtakes. So a handler that writes must
- * call {@link #guard} in its transaction.
+ * <p>A newer holder's request may overtake a slow one. So {@link #TRANSACTIONS} checks the tokens again before each
+ * commit of the request. In a thread that Spring MVC does not know, call {@link #guard} in the transaction.
  */
 public final class FenceFilter extends OncePerRequestFilter {
 
     /** Header with {@code name=token}, such as {@code payout-7=42}. Several are separated by commas. */
     public static final String HEADER = "Synod-Fence";
+
+    /** The listener for transaction managers that checks a request's commits. Spring Boot's get it with the filter. */
+    public static final TransactionExecutionListener TRANSACTIONS = new TransactionExecutionListener() {
+        @Override
+        public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+            if (failure == null && TransactionSynchronizationManager.isSynchronizationActive()) {
+                ofCurrentRequest()
+                        .filter(check -> check.guard().hasTransaction())
+                        .ifPresent(TransactionSynchronizationManager::registerSynchronization);
+            }
+        }
+    };
 
     private static final Pattern TOKEN = Pattern.compile("[1-9][0-9]{0,17}");
 
@@ -46,11 +65,20 @@ public final class FenceFilter extends OncePerRequestFilter {
      * @throws IllegalStateException if the request has tokens, but no transaction, or has not passed this filter
      */
     public static void guard(HttpServletRequest request) {
-        if (request.getAttribute(CHECK) instanceof Runnable check) {
+        if (request.getAttribute(CHECK) instanceof Check check) {
             check.run();
         } else if (request.getHeader(HEADER) != null) {
             throw new IllegalStateException("no FenceFilter has seen this request: set synod.client.fence.filter=true,"
                     + " and leave synod.client.enabled true");
+        }
+    }
+
+    private static Optional<Check> ofCurrentRequest() {
+        try {
+            return Optional.ofNullable(RequestContextHolder.getRequestAttributes())
+                    .map(request -> (Check) request.getAttribute(CHECK, RequestAttributes.SCOPE_REQUEST));
+        } catch (IllegalStateException requestIsOver) {
+            return Optional.empty(); // a task has taken the attributes along
         }
     }
 
@@ -74,7 +102,7 @@ public final class FenceFilter extends OncePerRequestFilter {
             if (!isAsyncDispatch(request)) {
                 tokens.forEach(guard.get()::raise);
             }
-            request.setAttribute(CHECK, (Runnable) () -> tokens.forEach(guard.get()::guard));
+            request.setAttribute(CHECK, new Check(guard.get(), tokens));
             chain.doFilter(request, response);
         } catch (StaleFencingTokenException stale) {
             refuse(response, stale);
@@ -129,5 +157,20 @@ public final class FenceFilter extends OncePerRequestFilter {
         response.getWriter()
                 .write("{\"type\":\"urn:synod:error:%s\",\"title\":\"%s\",\"status\":%d,\"detail\":\"%s\"}"
                         .formatted(code, code.replace('-', ' '), status, detail));
+    }
+
+    /** The tokens of one request. */
+    private record Check(FenceGuard guard, Map<String, Long> tokens) implements TransactionSynchronization {
+
+        void run() {
+            tokens.forEach(guard::guard);
+        }
+
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            if (!readOnly) {
+                run();
+            }
+        }
     }
 }

@@ -5,7 +5,9 @@ import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.ListenerPhase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -42,6 +44,9 @@ public final class FenceGuard {
     private final TableSchema schema;
     private final FiringRows firings;
     private final StoredTokens stored = new StoredTokens();
+
+    /** By the URL of each MySQL or MariaDB. A routing DataSource has several. */
+    private final Map<String, Boolean> isGalera = new ConcurrentHashMap<>();
 
     public FenceGuard(DataSource dataSource) {
         this(dataSource, TableSchema.DEFAULT);
@@ -143,14 +148,30 @@ public final class FenceGuard {
      */
     public void check(Connection connection, String name, long fencingToken) {
         requireTransaction(connection);
-        new GuardRow(connection, schema, name, fencingToken).check();
+        var row = new GuardRow(connection, schema, name, fencingToken);
+        rewriteInGalera(row);
+        row.check();
+    }
+
+    /**
+     * Galera compares only writes between its nodes. A shared lock on node 1 does not see a larger token that node 2
+     * has stored and node 1 has yet to apply. A write does: the commit then fails. Returns whether it has written.
+     */
+    private boolean rewriteInGalera(GuardRow row) {
+        boolean isNeeded = row.keyInMySql()
+                .filter(key -> isGalera.computeIfAbsent(String.valueOf(key.url()), url -> row.isInGalera()))
+                .isPresent();
+        if (isNeeded) {
+            row.rewrite();
+        }
+        return isNeeded;
     }
 
     /**
      * Checks a token in a Spring transaction: now, and again just before the commit. If the row does not have the token
      * yet, it is stored in this transaction. The next holder then waits until the transaction ends. It also waits if
-     * this is called when the commit has begun, or beside a transaction of another database. Spring may make no later
-     * check then, so this one locks the row.
+     * this is called when the commit has begun, or beside a transaction of another kind or database. Spring may
+     * make no later check then, so this one locks the row.
      *
      * <p>In MySQL and MariaDB, a token counts as new unless this object remembers it. So call {@link #raise} on it
      * first, or use READ COMMITTED: otherwise threads with one token can deadlock.
@@ -218,7 +239,7 @@ public final class FenceGuard {
 
     /** False if a method that began the current transaction has added the same check. */
     private static boolean mayGoToAnotherTransaction(BeforeCommit lastCheck) {
-        return JdbcTransactions.areSeveral()
+        return JdbcTransactions.isBesideAnother()
                 && !TransactionSynchronizationManager.getSynchronizations().contains(lastCheck);
     }
 
@@ -292,8 +313,13 @@ public final class FenceGuard {
         public void beforeCommit(boolean readOnly) {
             // A read-only transaction needs no check, and must not lock rows.
             if (!readOnly) {
-                guard.inTransaction(
-                        connection -> new GuardRow(connection, guard.schema, name, fencingToken).confirm(isolation));
+                guard.inTransaction(connection -> {
+                    var row = new GuardRow(connection, guard.schema, name, fencingToken);
+                    if (guard.rewriteInGalera(row)) {
+                        LockedRow.note(guard.dataSource, name);
+                    }
+                    row.confirm(isolation);
+                });
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }
         }

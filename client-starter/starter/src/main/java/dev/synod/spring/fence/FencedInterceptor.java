@@ -5,6 +5,7 @@ import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FencingAdvice;
+import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.transaction.CallerScope;
@@ -13,11 +14,14 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Intercepts methods with {@link Fenced}: one interceptor is outside the transaction, one inside. */
 public sealed interface FencedInterceptor extends FencingAdvice {
@@ -27,9 +31,13 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         return new Outside(guards, new FencedNames(texts));
     }
 
-    /** Checks the token in the transaction, and again before its commit. */
-    static FencedInterceptor inside(FenceGuards guards, AnnotationTexts texts) {
-        return new Inside(guards, new FencedNames(texts));
+    /**
+     * Checks the token in the transaction, and again before its commit.
+     *
+     * @param inNamespace gives the name that a job or an election has in the cluster
+     */
+    static FencedInterceptor inside(FenceGuards guards, AnnotationTexts texts, UnaryOperator<String> inNamespace) {
+        return new Inside(guards, new FencedNames(texts), new RowUsers(texts, inNamespace));
     }
 
     private static Method method(MethodInvocation call) {
@@ -56,6 +64,24 @@ public sealed interface FencedInterceptor extends FencingAdvice {
         } catch (StaleFencingTokenException stale) {
             throw lease.isValid() ? stale.ofValidHolder() : stale;
         }
+    }
+
+    /** Only the JDBC transaction is rolled back, even if both write to one database. */
+    private static void requireNoR2dbc(Method method, Class<?> target) {
+        ReflectionUtils.doWithFields(target, field -> {
+            if (isOfR2dbc(field.getType())) {
+                throw new MisusedAnnotationException(
+                        method,
+                        "is @Fenced, but its bean uses R2DBC, in the field " + field.getName() + ". R2DBC's writes"
+                                + " would commit with a stale token",
+                        "Move the method to a bean that writes with JDBC or JPA alone.");
+            }
+        });
+    }
+
+    private static boolean isOfR2dbc(Class<?> type) {
+        return type.getName().matches("(io|org\\.springframework(\\.data)?)\\.r2dbc\\..+")
+                || Stream.of(type.getInterfaces()).anyMatch(FencedInterceptor::isOfR2dbc);
     }
 
     /** The interceptor outside the transaction. */
@@ -88,11 +114,12 @@ public sealed interface FencedInterceptor extends FencingAdvice {
     }
 
     /** The interceptor inside the transaction. */
-    record Inside(FenceGuards guards, FencedNames names) implements FencedInterceptor {
+    record Inside(FenceGuards guards, FencedNames names, RowUsers rows) implements FencedInterceptor {
 
         @Override
         public void check(Method method, Class<?> target) {
-            names.template(method);
+            requireNoR2dbc(method, target);
+            rows.add(method, names.template(method), guards.of(method, target));
             guards.check(method, target);
             guards.of(method, target).firings().check(method);
         }

@@ -121,6 +121,22 @@ final class GuardRow {
         }
     }
 
+    /** Whether its database is a node of a Galera cluster. Costs a query. */
+    boolean isInGalera() {
+        try (var statement = connection.createStatement();
+                var answer = statement.executeQuery("show variables like 'wsrep_on'")) {
+            return answer.next() && "ON".equals(answer.getString(2));
+        } catch (SQLException failed) {
+            throw translated(failed);
+        }
+    }
+
+    /** Writes the row if it has this token. It always gets another value, or MySQL would leave the write out. */
+    void rewrite() {
+        inDatabase(() -> write("update " + table + " set raised_at = if(raised_at = current_timestamp,"
+                + " current_timestamp - interval 1 second, current_timestamp) where token = ? and name = ?", false));
+    }
+
     /** Reads the token in the row as this transaction sees it, without waiting for locks. */
     OptionalLong look() {
         var seen = new AtomicReference<>(OptionalLong.empty());

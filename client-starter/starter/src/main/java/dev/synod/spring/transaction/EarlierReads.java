@@ -110,7 +110,7 @@ public final class EarlierReads {
         return Optional.empty();
     }
 
-    private static boolean isEntityManager(Object resource) {
+    static boolean isEntityManager(Object resource) {
         return HAS_JPA && EntityManagers.isOne(resource);
     }
 

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The JDBC transactions of the current thread, also those of JPA. Needs Spring's JDBC on the class path. */
@@ -15,11 +16,16 @@ public final class JdbcTransactions {
     private JdbcTransactions() {}
 
     /**
-     * Whether the thread has transactions in several databases. Spring adds a listener to the one that began last,
-     * whichever the caller writes to, and does not say which one that is.
+     * Whether the thread has transactions in several databases, or may have one of another kind, such as MongoDB's.
+     * Spring adds a listener to the one that began last, whichever the caller writes to, and does not say which one
+     * that is.
      */
-    public static boolean areSeveral() {
-        return holders().size() > 1;
+    public static boolean isBesideAnother() {
+        return holders().size() > 1
+                || TransactionSynchronizationManager.getResourceMap().values().stream()
+                        .anyMatch(resource -> resource instanceof ResourceHolderSupport
+                                && !(resource instanceof ConnectionHolder)
+                                && !EarlierReads.isEntityManager(resource));
     }
 
     /** Whether the thread has a transaction in this database that is not suspended. */

@@ -23,6 +23,7 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.http.HttpMethod;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -31,6 +32,7 @@ import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.filter.RequestContextFilter;
 
 /** Is a request under a stale token refused before anything is done, and every other let through? */
 class FenceFilterTest {
@@ -134,6 +136,30 @@ class FenceFilterTest {
         });
 
         assertThat(answer(handler, "account=1, ledger=7").getStatus()).isEqualTo(status);
+        assertThat(jdbc.queryForList("select amount from payout")).hasSize(rows);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 200, 1", "8, 412, 0"})
+    void alsoIfItKnowsNothingOfTheFilter(long meanwhile, int status, int rows) {
+        var jdbc = new JdbcTemplate(database);
+        jdbc.execute("create table payout (amount int)");
+        var manager = new JdbcTransactionManager(database);
+        FilterChain handler = (request, response) -> new TransactionTemplate(manager).executeWithoutResult(work -> {
+            jdbc.update("insert into payout values (1)");
+            guard.raise("ledger", meanwhile);
+        });
+        FilterChain withContext =
+                (request, response) -> new RequestContextFilter().doFilter(request, response, handler);
+
+        new WebApplicationContextRunner()
+                .withBean(DataSource.class, () -> new DelegatingDataSource(database))
+                .withBean(FenceGuard.class, () -> guard)
+                .withBean(JdbcTransactionManager.class, () -> manager)
+                .withConfiguration(AutoConfigurations.of(SynodFenceAutoConfiguration.class))
+                .withPropertyValues("synod.client.fence.filter=true")
+                .run(context -> assertThat(answer(withContext, "ledger=7").getStatus()).isEqualTo(status));
+
         assertThat(jdbc.queryForList("select amount from payout")).hasSize(rows);
     }
 

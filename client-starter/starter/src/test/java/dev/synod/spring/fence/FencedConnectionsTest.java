@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,12 +26,15 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.kafka.mock.MockProducerFactory;
+import org.springframework.kafka.transaction.KafkaTransactionManager;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -200,6 +205,28 @@ class FencedConnectionsTest {
                 new JdbcTemplate(application.getBean(DataSource.class)).execute("select 1");
                 books.write(() -> assertThat(committedTokens()).containsExactly(7L));
                 assertThat(TransactionSynchronizationManager.isCurrentTransactionReadOnly()).isEqualTo(isReadOnly);
+            }));
+        });
+    }
+
+    /** Its listeners are those of the inner transaction, which makes no check since it is read-only. */
+    @Test
+    void aCallThatJoinsFromATransactionOfAnotherKindLocksItsRowAtOnce() {
+        var producer = new MockProducer<>(true, null, new StringSerializer(), new StringSerializer());
+        producer.initTransactions();
+        var manager = new KafkaTransactionManager<>(new MockProducerFactory<>((id, prefix) -> producer, "shop-"));
+        manager.setTransactionSynchronization(AbstractPlatformTransactionManager.SYNCHRONIZATION_ALWAYS);
+        var inner = new TransactionTemplate(manager);
+        inner.setReadOnly(true);
+        postgres.run(application -> {
+            var books = application.getBean(Books.class);
+            application.getBean(FenceGuard.class).raise(name, 7);
+
+            withToken(7, () -> books.unfenced(() -> {
+                inner.executeWithoutResult(transaction -> books.write(() -> {}));
+                assertThat(new JdbcTemplate(Postgres.shared())
+                                .queryForList("select 1 from synod_fence where name = ? for update skip locked", name))
+                        .isEmpty();
             }));
         });
     }

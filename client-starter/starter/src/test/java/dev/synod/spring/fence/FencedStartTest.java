@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.client.LockOptions;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
+import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodWebAutoConfiguration;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
+import io.r2dbc.spi.ConnectionFactory;
 import java.sql.SQLException;
 import java.util.UUID;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -104,6 +109,26 @@ class FencedStartTest {
                 "Use an exclusive lock");
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {Leading.class, Nightly.class, Borrowing.class})
+    void theRowOfALockIsRefusedToAnElectionOrAJob(Class<?> other) {
+        refused(withLock().withBean(other), "uses the guard row 'books'", "@Fenced(\"books-2\")");
+    }
+
+    @Test
+    void theyMayHaveOneNameIfTheirRowsDiffer() {
+        withLock().withBean(Apart.class).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    private ApplicationContextRunner withLock() {
+        return application.withBean(Locking.class).withPropertyValues("spring.datasource.generate-unique-name=true");
+    }
+
+    @Test
+    void aBeanThatUsesR2dbcIsRefused() {
+        refused(withLock().withBean(Mixed.class), "uses R2DBC, in the field reactive", "JDBC or JPA alone");
+    }
+
     @Test
     void eachMethodIsFencedInItsOwnDatabase() {
         for (var database : new DataSource[] {shop, archive}) {
@@ -187,6 +212,49 @@ class FencedStartTest {
                 .isInstanceOf(MisusedAnnotationException.class)
                 .hasMessageContaining(problem)
                 .hasMessageContaining(remedy));
+    }
+
+    static class Locking {
+        @Fenced
+        @DistributedLock(name = "books")
+        public void write() {}
+
+        @Fenced
+        @LeaderOnly("books")
+        @DistributedLock("books")
+        public void writeAsLeader() {}
+    }
+
+    static class Leading {
+        @Fenced
+        @LeaderOnly("${election:books}")
+        public void write() {}
+    }
+
+    static class Nightly {
+        @Fenced
+        @OncePerCluster("books")
+        @Scheduled(cron = "0 0 0 * * *")
+        public void write() {}
+    }
+
+    static class Borrowing {
+        @Fenced("books")
+        @LeaderOnly("reports")
+        public void write() {}
+    }
+
+    static class Apart {
+        @Fenced("books-2")
+        @LeaderOnly("books")
+        public void write() {}
+    }
+
+    static class Mixed {
+        @Nullable ConnectionFactory reactive;
+
+        @Fenced
+        public void write() {}
     }
 
     static class Reader {
