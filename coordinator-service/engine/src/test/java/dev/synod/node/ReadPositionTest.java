@@ -61,23 +61,25 @@ class ReadPositionTest {
     /**
      * The session's time runs out, its expiry is proposed, and only then its client's renewal arrives by way of node
      * 2. If node 1 answered it with the position at which it was asked, node 2 would find the session there, and the
-     * client believe in it for a whole time to live, while its lock goes to another. This cluster has the first feature
-     * level, so the whole answer waits; {@link KeepAlivesTest} has the newer way.
+     * client believe in it for a whole time to live, while its lock goes to another. So the renewal is postponed
+     * while the expiry is under way, and a later answer includes the expiry.
      */
     @Test
     void aRenewalThatWaitedForItsSessionsExpiryIsAnsweredFromAfterIt() {
         preside(List.of());
         SessionId session = openSession();
-        advanceUntilProposed(new Slot(3));
+        advanceUntilProposed(new Slot(4));
 
         ask(1, List.of(session));
         confirmAll();
-        assertThat(answers()).isEmpty();
-        accept(new Slot(3));
+        assertThat(answers()).singleElement().extracting(ReadFrom::postponed).isEqualTo(List.of(session));
+        ask(2, List.of(session));
+        accept(new Slot(4));
+        confirmAll();
 
-        assertThat(answers()).singleElement().satisfies(answer -> {
-            assertThat(answer.number()).isEqualTo(1);
-            assertThat(answer.through()).isGreaterThanOrEqualTo(new Slot(3));
+        assertThat(answers()).last().satisfies(answer -> {
+            assertThat(answer.number()).isEqualTo(2);
+            assertThat(answer.through()).isGreaterThanOrEqualTo(new Slot(4));
         });
     }
 
@@ -144,9 +146,10 @@ class ReadPositionTest {
         var opened = node.submit(
                 new Command.OpenSession(new ProcessName("billing"), ttl, Map.of(), Optional.empty()), ttl);
         node.turn();
-        accept(new Slot(2));
+        accept(new Slot(2)); // the president's wall-clock time
+        accept(new Slot(3));
         assertThat(opened).isCompleted();
-        return new SessionId(new ProcessName("billing"), new Position(2));
+        return new SessionId(new ProcessName("billing"), new Position(3));
     }
 
     private void advanceUntilProposed(Slot slot) {

@@ -5,6 +5,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
@@ -65,7 +66,8 @@ final class LargestRequests {
         KEYS_OF_DELETED_TOPICS(LargestRequests::publishAndDelete),
         CURSORS(LargestRequests::putCursors),
         ADMIN_REQUESTS(LargestRequests::askForMember),
-        HOLDS_WITH_AN_END_TIME(LargestRequests::keepHold);
+        HOLDS_WITH_AN_END_TIME(LargestRequests::keepHold),
+        USED_NAMES(LargestRequests::useNames);
 
         private final Consumer<LargestRequests> round;
 
@@ -189,6 +191,12 @@ final class LargestRequests {
         var opened = new SessionId(open.process(), new Position(slot));
         force(new Command.BreakLock(lock));
         say(new Command.CloseSession(opened));
+    }
+
+    private void useNames() {
+        if (rules != Rules.LEVEL_11) {
+            say(new Command.UseNames(open(name()), List.of(new NameUse(NameUse.Kind.JOB, name(), text(1_024)))));
+        }
     }
 
     private void keepHold() {

@@ -46,7 +46,7 @@ class LargestRequestsTest {
     @Test
     void everyKindOfCommandIsTried() {
         var tried = new ArrayList<>(everyKind(NEWEST).sent);
-        tried.addAll(List.of(Command.ArchiveReached.class, Command.KeepEvents.class));
+        tried.addAll(List.of(Command.ArchiveReached.class, Command.KeepEvents.class, Command.AbandonRun.class));
 
         assertThat(tried).contains(Command.class.getPermittedSubclasses());
     }
