@@ -69,12 +69,13 @@ class EmbeddedClusterTest {
 
     /** A database may remember the tokens of an earlier run. */
     @Test
-    void tokensStartAtTheMillisecondsSince1970() {
-        long before = System.currentTimeMillis();
+    void tokensStartAtTheMicrosecondsSince1970() {
+        long before = 1_000 * System.currentTimeMillis();
         try (var later = EmbeddedCluster.on(new VirtualTimers())) {
             var hold = later.connect().acquire("ledger", "h", alone("10s", "0s"));
 
-            assertThat(hold.fencingToken().orElseThrow()).isGreaterThan(before);
+            assertThat(hold.fencingToken().orElseThrow())
+                    .isBetween(before, 1_000 * (System.currentTimeMillis() + 1_000));
         }
     }
 

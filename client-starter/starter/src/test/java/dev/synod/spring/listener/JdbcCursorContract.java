@@ -3,19 +3,27 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.FirstPositions;
+import dev.synod.api.clock.LamportClock;
+import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.spring.fence.TableInitializer;
 import dev.synod.spring.fence.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -43,12 +51,12 @@ abstract class JdbcCursorContract {
 
     static JdbcCursor cursor(DataSource database, DataSource ofTransactions) {
         var cursor = new JdbcCursor(
-                database, TableSchema.DEFAULT, new JdbcTransactionManager(ofTransactions), new EmptyTopics());
+                database, TableSchema.DEFAULT, new JdbcTransactionManager(ofTransactions), new Topics(0));
         cursor.setCluster(FirstPositions.ONE);
         return cursor;
     }
 
-    private static final class EmptyTopics implements Events {
+    private record Topics(long length) implements Events {
         @Override
         public Event publish(String topic, Publication publication) {
             throw new UnsupportedOperationException();
@@ -56,7 +64,11 @@ abstract class JdbcCursorContract {
 
         @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
-            return List.of();
+            var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
+            return LongStream.rangeClosed(sequence + 1, length)
+                    .mapToObj(at -> new Event(
+                            "app:1", topic, at, "a", Optional.empty(), 7, 100 * at, List.of(), stamp, Instant.MIN))
+                    .toList();
         }
     }
 
@@ -245,6 +257,17 @@ abstract class JdbcCursorContract {
         assertThat(cursor.take(reader(509))).hasValue(5);
     }
 
+    /** The topic has ten events, at the positions 100, 200 and so on. The row has passed eight, with token 250. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"260; 0", "550,50; 5", "950,350,50; 3", "950,150,50; 8"})
+    void aRowOfAnEarlierClusterSkipsNothing(String firstPositions, long passed) {
+        var later = new JdbcCursor(database, TableSchema.DEFAULT, new JdbcTransactionManager(database), new Topics(10));
+        later.setCluster(FirstPositions.parse(firstPositions));
+        cursor.begin(reader(250), 8);
+
+        assertThat(later.take(reader(2_000))).hasValue(passed);
+    }
+
     @Test
     void aReaderOfTheClusterBeforeDoesNotTakeTheRow() {
         cursor.begin(reader(7), 5);
@@ -256,7 +279,7 @@ abstract class JdbcCursorContract {
     @Test
     void aServerThatNamesNoFirstPositionIsRefusedWithTheRemedy() {
         var uninformed =
-                new JdbcCursor(database, TableSchema.DEFAULT, new JdbcTransactionManager(database), new EmptyTopics());
+                new JdbcCursor(database, TableSchema.DEFAULT, new JdbcTransactionManager(database), new Topics(0));
 
         assertThatThrownBy(() -> uninformed.take(reader(7))).hasMessageContaining("Upgrade the servers");
     }

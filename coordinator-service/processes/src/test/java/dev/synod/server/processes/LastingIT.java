@@ -101,9 +101,10 @@ class LastingIT {
             var kept = restored.node(3).get("/v1/locks/kept");
             assertThat(kept.number("fencingToken")).isEqualTo(token);
             assertThat(restored.node(1).put("/v1/locks/kept/holds/b1", TAKE).problem()).isEqualTo("lock-unavailable");
-            assertThat(restored.node(2).delete("/v1/locks/kept/holds/a1").status()).isEqualTo(204);
+            assertThat(restored.node(2).delete("/v1/locks/kept").status()).isEqualTo(204);
             long next = restored.node(1).put("/v1/locks/kept/holds/b1", TAKE).number("fencingToken");
-            assertThat(next).isGreaterThan(token + 1_000_000_000_000L);
+            long ofOld = cluster.node(1).put("/v1/locks/later/holds/c1", TAKE).number("fencingToken");
+            assertThat(next).isGreaterThan(ofOld);
 
             var again = restore(file, restored.dataOf(1), 1, restored.members());
             assertThat(again.exitCode()).isEqualTo(1);

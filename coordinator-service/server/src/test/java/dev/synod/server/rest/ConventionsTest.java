@@ -48,7 +48,7 @@ class ConventionsTest {
     void aRequestAfterAPositionNeverReachedIsRefusedInTime() {
         long began = System.nanoTime();
 
-        http.send(http.to("/v1/locks/l").header("Synod-After", "999999999").GET()).is(ProblemType.NOT_CAUGHT_UP);
+        http.send(http.to("/v1/locks/l").header("Synod-After", "" + (1L << 53)).GET()).is(ProblemType.NOT_CAUGHT_UP);
 
         assertThat(System.nanoTime() - began).isBetween(4_500_000_000L, 15_000_000_000L);
     }

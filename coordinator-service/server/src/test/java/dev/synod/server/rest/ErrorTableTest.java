@@ -421,10 +421,10 @@ class ErrorTableTest {
         void isAPositionThatThisInstanceHasNotLearned() {
             coordinator.answerNext(Asked.CAUGHT_UP, new Answer.NotCaughtUp<>());
 
-            var late = http.send(http.to("/v1/locks/l").header("Synod-After", "999999").GET())
+            var late = http.send(http.to("/v1/locks/l").header("Synod-After", "" + (1L << 53)).GET())
                     .is(ProblemType.NOT_CAUGHT_UP);
 
-            assertThat(late.position()).isLessThan(999_999);
+            assertThat(late.position()).isLessThan(1L << 53);
             assertThat(coordinator.lastWithin()).isEqualTo(Duration.ofSeconds(5));
         }
     }

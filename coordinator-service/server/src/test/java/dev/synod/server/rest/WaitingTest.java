@@ -259,7 +259,7 @@ class WaitingTest {
     @Test
     void aRequestThatWaitsForAPositionCountsAsWaiting() throws IOException {
         Eventually.await("earlier requests have ended", () -> waitingPlaces.availablePermits() == limits.waiting());
-        var far = new Position(1_000_000_000);
+        var far = new Position(1L << 53);
         var reached = new CompletableFuture<Answer<?>>();
         String request = putRequest("60s").replace("Host:", "Synod-After: " + far.number() + "\r\nHost:");
         coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, reached);

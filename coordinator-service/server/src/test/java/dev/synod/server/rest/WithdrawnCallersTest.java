@@ -81,7 +81,7 @@ class WithdrawnCallersTest {
         var neverReached = new CompletableFuture<Answer<?>>();
         coordinator.answerNext(ScriptedCoordinator.Asked.CAUGHT_UP, neverReached);
         int asked = coordinator.asked();
-        var end = status(http.to("/v1/locks/l").header("Synod-After", "1000000000").GET());
+        var end = status(http.to("/v1/locks/l").header("Synod-After", "" + (1L << 53)).GET());
         Eventually.await("it waits", () -> coordinator.asked() > asked);
 
         CallersUnderTest.write(FILE, OPERATOR);
