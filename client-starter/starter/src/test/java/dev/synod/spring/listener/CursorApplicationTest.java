@@ -3,6 +3,7 @@ package dev.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
@@ -102,7 +103,8 @@ class CursorApplicationTest {
     @Test
     void inTheDatabaseItHasItsTable() {
         plain.withPropertyValues(DATABASE).run(context -> {
-            var cursor = context.getBean(CausalCursor.class);
+            var cursor = context.getBean(JdbcCursor.class);
+            cursor.setCluster(FirstPositions.ONE);
             cursor.begin(READER, 3);
             assertThat(cursor.take(READER)).hasValue(3);
         });
@@ -127,7 +129,8 @@ class CursorApplicationTest {
     @Test
     void itsTransactionIsHibernatesWhereThatIs() {
         hibernate.withPropertyValues(DATABASE).run(context -> {
-            var cursor = context.getBean(CausalCursor.class);
+            var cursor = context.getBean(JdbcCursor.class);
+            cursor.setCluster(FirstPositions.ONE);
             var entities = context.getBean(EntityManager.class);
             cursor.begin(READER, 0);
             cursor.move(READER, 1, () -> entities.persist(new Line(1)));

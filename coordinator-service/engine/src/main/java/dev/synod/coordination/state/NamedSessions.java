@@ -119,6 +119,11 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         if (command instanceof Command.ShortenHold
                 || (command instanceof Command.Release release
                         && locks.timed().has(new HoldKey(release.lock(), release.hold())))) {
+            return Optional.empty(); // a hold with an end time does not depend on its session
+        }
+        if (command instanceof Command.ShortenHold
+                || (command instanceof Command.Release release
+                        && locks.timed().has(new HoldKey(release.lock(), release.hold())))) {
             return Optional.empty(); // no session's end frees a hold with an end time, so its holder must be able to
         }
         return by(command).map(SessionEntry::id).filter(sessions::isOfBackup).map(session -> {

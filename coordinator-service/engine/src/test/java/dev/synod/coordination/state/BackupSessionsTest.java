@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +54,20 @@ class BackupSessionsTest {
         play.ask(Ask.of("ledger", "b").in(play.open("new")));
         assertThat(play.coordination.tokensOfHolders(LEDGER)).containsExactly(play.token("ledger", "b"));
         assertThat(play.token("ledger", "b").number()).isGreaterThan(500);
+    }
+
+    @Test
+    void aHoldWithAnEndTimeCanStillBeEnded() {
+        var mail = new LockName("mail");
+        var hold = new HoldName("a");
+        List.of(LEDGER, mail).forEach(lock -> play.say(new Command.AcquireTimed(lock, hold, old, Duration.ofHours(1))));
+        play.beginCluster(500);
+        assertThat(List.of(play.holders("ledger"), play.holders("mail"))).containsOnly(List.of("a"));
+
+        play.release("ledger", "a");
+        play.say(new Command.ShortenHold(mail, hold, Optional.empty(), Duration.ZERO));
+
+        assertThat(List.of(play.holders("ledger"), play.holders("mail"))).containsOnly(List.of());
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that a state keeps is left out when it is written, and nothing that is added later will be. */
@@ -46,7 +47,7 @@ class EveryFieldTest {
         }
         for (var rare : List.of(
                 forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs(), restored(500),
-                restored(900))) {
+                restored(700, 900))) {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
@@ -60,10 +61,10 @@ class EveryFieldTest {
         assertThat(likeness.notCompared()).isEqualTo(new TreeSet<>(Likeness.REPRESENTATION));
     }
 
-    private static CoordinationState restored(long first) {
+    private static CoordinationState restored(long... firsts) {
         var play = new Play();
         play.open("p");
-        play.beginCluster(first);
+        LongStream.of(firsts).forEach(play::beginCluster);
         return play.coordination;
     }
 

@@ -47,6 +47,14 @@ final class RandomHistory {
         maySetLimit = false;
     }
 
+    /** Goes on in a cluster that is restored from the state. Returns its first position. */
+    Position restore() {
+        slot++;
+        var first = new Position(slot + 1);
+        coordination.beginCluster(first);
+        return first;
+    }
+
     /** Applies the next command. */
     ApplyResult step() {
         slot += 1 + slot % 3 / 2;

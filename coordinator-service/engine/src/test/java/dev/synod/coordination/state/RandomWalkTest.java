@@ -81,7 +81,9 @@ class RandomWalkTest {
         LongStream.rangeClosed(1, 150).forEach(this::saysWhatTheNaiveOneSays);
 
         for (Class<?> outcome : Outcome.class.getPermittedSubclasses()) {
-            assertThat(outcomes).as("outcomes met").containsKey(outcome.getSimpleName());
+            if (outcome != Outcome.SessionOfBackup.class) { // no command restores a state: see WrittenStateTest
+                assertThat(outcomes).as("outcomes met").containsKey(outcome.getSimpleName());
+            }
         }
         for (Class<?> change : StateChange.class.getPermittedSubclasses()) {
             assertThat(changes).as("changes met").containsKey(change.getSimpleName());

@@ -42,6 +42,9 @@ class WrittenStateTest {
         var dice = new Random(~seed);
         CoordinationState copy = copy(history.coordination());
         for (int step = 0; step < STEPS; step++) {
+            if (seed % 5 == 0 && step % 150 == 149) {
+                copy.beginCluster(history.restore());
+            }
             ApplyResult applied = history.step();
             ApplyResult again = copy.apply(history.position(), history.at(), history.command());
             outcomes.merge(again.outcome().getClass().getSimpleName(), 1, Integer::sum);
