@@ -19,6 +19,7 @@ import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
@@ -37,6 +38,7 @@ import dev.synod.service.EventService.CursorName;
 import dev.synod.service.EventsRequest;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.LockService;
+import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.PublishedEvents;
 import dev.synod.service.RequestContext;
@@ -65,6 +67,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     private final ClusterConnection connection;
     private final SessionService sessions;
+    private final NameService names;
     private final LockService locks;
     private final ElectionService elections;
     private final RunService runs;
@@ -74,6 +77,7 @@ public final class EmbeddedSynodClient implements SynodClient {
         this.connection = connection;
         var node = new NodeClient(connection.node());
         sessions = new SessionService(node);
+        names = new NameService(node);
         locks = new LockService(node);
         elections = new ElectionService(node);
         runs = new RunService(node, InstantSource.system());
@@ -158,6 +162,11 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     // ---- locks
+
+    @Override
+    public void useNames(String session, UseNamesRequest request) {
+        call(context -> names.use(session, request, context));
+    }
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {

@@ -8,6 +8,7 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
+import dev.synod.client.Naming;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
@@ -49,6 +50,7 @@ public final class SynodControl implements AutoCloseable {
     private static final Duration RENEWAL = Duration.ofHours(6);
 
     private final Duration ttl;
+    private final Naming naming;
     private final DatabaseFaults faults = new DatabaseFaults();
     private final List<String> theirs = new ArrayList<>();
     private final VirtualTimers timers = new VirtualTimers();
@@ -59,18 +61,19 @@ public final class SynodControl implements AutoCloseable {
     private long renewed;
     private boolean isHarmed;
 
-    private SynodControl(Duration ttl) {
+    private SynodControl(Duration ttl, Naming naming) {
         this.ttl = ttl;
+        this.naming = naming;
     }
 
     /** Starts an empty cluster. */
     public static SynodControl begin() {
-        return new SynodControl(TTL);
+        return new SynodControl(TTL, Naming.NONE);
     }
 
-    /** Starts an empty cluster for a process whose session has this TTL. */
-    static SynodControl begin(Duration ttl) {
-        return new SynodControl(ttl);
+    /** Starts an empty cluster for a process whose session has this TTL, and whose names are made so. */
+    static SynodControl begin(Duration ttl, Naming naming) {
+        return new SynodControl(ttl, naming);
     }
 
     /** The cluster's client for the process under test. */
@@ -252,8 +255,13 @@ public final class SynodControl implements AutoCloseable {
         return new Other(hold.fencingToken().orElseThrow(), () -> others.release(lock, hold.hold()));
     }
 
-    /** Lets another process take the lead of an election and keep it until the result is closed. */
-    public Other otherLeads(String election) {
+    /**
+     * Lets another process take the lead of an election and keep it until the result is closed.
+     *
+     * @param written the election's name as in the application's code, without its namespace
+     */
+    public Other otherLeads(String written) {
+        var election = naming.election(written);
         var session = otherSession();
         var name = "other-" + processes;
         var request = new CandidateRequest(Optional.of(session), NONE, NONE, Optional.of(name), Optional.empty());
@@ -268,11 +276,13 @@ public final class SynodControl implements AutoCloseable {
      * Lets another process claim a run and abandon it when the result is closed. The process under test may then take
      * it over.
      *
+     * @param job its name as in the application's code, without the namespace
      * @throws SynodException.Refused if another process already has the run
      */
     public Other otherRuns(String job, Instant firing) {
         var session = otherSession();
-        var run = others.claim(job, firing, new ClaimRequest(Optional.of(session), NONE, Optional.empty()));
+        var claim = new ClaimRequest(Optional.of(session), NONE, Optional.empty());
+        var run = others.claim(naming.job(job), firing, claim);
         return new Other(run.fencingToken(), () -> {
             theirs.remove(session);
             others.close(session);

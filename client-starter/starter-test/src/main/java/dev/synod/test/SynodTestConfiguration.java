@@ -5,8 +5,8 @@ import dev.synod.client.Timers;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.boot.SynodProperties;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.ZoneId;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,8 +33,8 @@ class SynodTestConfiguration {
 
     @Bean
     SynodControl synodControl(Environment environment) {
-        var ttl = Binder.get(environment).bind("synod.client.ttl", Duration.class);
-        return SynodControl.begin(ttl.orElse(SynodControl.TTL));
+        var settings = Binder.get(environment).bindOrCreate("synod.client", SynodProperties.class);
+        return SynodControl.begin(settings.ttl(), settings.naming(environment));
     }
 
     @Bean

@@ -32,7 +32,12 @@ final class PersistentCandidacy implements Elections.Candidacy {
     /** A name has at most 200 characters. */
     private static final int LONGEST_PROCESS = 190;
 
+    /** The election's name in the application's code. */
+    private final String written;
+
+    /** Its name in the cluster. */
     private final String election;
+
     private final Context context;
     private final SerialExecutor losses;
     private final SerialExecutor grants;
@@ -52,15 +57,22 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private volatile Optional<Heard> heard = Optional.empty();
     private final List<Runnable> undecided = new ArrayList<>();
 
-    PersistentCandidacy(String election, Context context) {
-        this.election = election;
+    PersistentCandidacy(String written, Context context) {
+        this.written = written;
+        election = context.names.naming().election(written);
         this.context = context;
         losses = new SerialExecutor(context.executor);
         grants = new SerialExecutor(context.executor);
     }
 
     /** What all candidacies share; {@code value} is what other processes see of the leader. */
-    record Context(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor, String value) {}
+    record Context(
+            SynodClient client,
+            SessionKeeper keeper,
+            Timers timers,
+            Executor executor,
+            String value,
+            SessionNames names) {}
 
     /** The candidate of one session. */
     private record Attempt(ActiveSession active, String candidate) {}
@@ -121,7 +133,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
 
     @Override
     public String election() {
-        return election;
+        return written;
     }
 
     @Override
@@ -270,6 +282,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
                     Optional.of(context.value),
                     Optional.empty());
             if (isCurrent(mine)) {
+                context.names.useElection(mine.active, written);
                 stand(mine, request);
             }
             long position = 0;

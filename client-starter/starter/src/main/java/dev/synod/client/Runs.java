@@ -14,7 +14,8 @@ public interface Runs {
      * Claims a run. Returns empty if another process has it, if it is over, or if {@code claim} says that it may not
      * overlap with another run that is still claimed. Use few job names: each is a tag of the metrics.
      *
-     * @throws SynodException.Refused with {@code JOB_PAUSED} if an operator has paused the job
+     * @throws SynodException.Refused with {@code JOB_PAUSED} if an operator has paused the job, and with
+     *     {@code NAME_IN_USE} if another application uses it
      */
     Optional<ClaimedRun> claim(ClaimOptions claim);
 
@@ -31,6 +32,16 @@ public interface Runs {
      */
     default RepeatableRuns repeatable(String job, long position, Duration wait) {
         throw new UnsupportedOperationException();
+    }
+
+    /**
+     * As {@link #tryClaim(ClaimOptions)}, for a firing that may come from a schedule.
+     *
+     * @param schedule with its zone. The claim is refused with {@code NAME_IN_USE} while a live session has claimed the
+     *     job with another
+     */
+    default Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
+        return tryClaim(claim);
     }
 
     /** Claims a run as {@link #claim(ClaimOptions)}, also while other runs of the job are claimed. */

@@ -14,6 +14,11 @@ public final class SessionElections implements Elections {
     private final Map<String, Candidacy> candidacies = new TreeMap<>();
     private final List<Consumer<Candidacy>> listeners = new ArrayList<>();
 
+    /** Creates elections whose names are as written, and are not compared with those of other applications. */
+    public SessionElections(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor, String value) {
+        this(client, keeper, timers, executor, value, new SessionNames(client, keeper, Naming.NONE));
+    }
+
     /**
      * Each candidacy occupies one thread of the executor with a long poll.
      *
@@ -21,8 +26,13 @@ public final class SessionElections implements Elections {
      * @param value what other processes see of this one if it leads, at most 1,024 characters
      */
     public SessionElections(
-            SynodClient client, SessionKeeper keeper, Timers timers, Executor executor, String value) {
-        context = new PersistentCandidacy.Context(client, keeper, timers, executor, value);
+            SynodClient client,
+            SessionKeeper keeper,
+            Timers timers,
+            Executor executor,
+            String value,
+            SessionNames names) {
+        context = new PersistentCandidacy.Context(client, keeper, timers, executor, value, names);
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class SessionRuns implements Runs {
     private final SessionKeeper keeper;
     private final Timers timers;
     private final Executor executor;
+    private final SessionNames names;
 
     /** Synod grants a run again to the session that has it. This set keeps a second thread from getting it. */
     private final Set<Named> claimed = ConcurrentHashMap.newKeySet();
@@ -47,7 +48,13 @@ public final class SessionRuns implements Runs {
     /** For each job, the first firing that has found no session since the last one was opened. */
     private final Map<String, Instant> firstMissed = new ConcurrentHashMap<>();
 
+    /** Creates runs whose jobs' names are as written, and are not compared with those of other applications. */
     public SessionRuns(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor) {
+        this(client, keeper, timers, executor, new SessionNames(client, keeper, Naming.NONE));
+    }
+
+    public SessionRuns(SynodClient client, SessionKeeper keeper, Timers timers, Executor executor, SessionNames names) {
+        this.names = names;
         this.client = client;
         this.keeper = keeper;
         this.timers = timers;
@@ -62,14 +69,20 @@ public final class SessionRuns implements Runs {
 
     @Override
     public RepeatableRuns repeatable(String job, long position, Duration wait) {
-        return client.repeatableRuns(job, position, wait);
+        return client.repeatableRuns(names.naming().job(job), position, wait);
     }
 
     @Override
     public Claim tryClaim(ClaimOptions claim) {
+        return tryClaim(claim, Optional.empty());
+    }
+
+    @Override
+    public Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
         var active = session(claim);
         active.requireOpen();
-        var named = new Named(active.session(), claim.job(), claim.firing());
+        names.useJob(active, claim.job(), schedule);
+        var named = new Named(active.session(), names.naming().job(claim.job()), claim.firing());
         claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
         unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
         if (!claimed.add(named)) {

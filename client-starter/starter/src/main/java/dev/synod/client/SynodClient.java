@@ -13,6 +13,7 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
@@ -45,6 +46,9 @@ public interface SynodClient {
     Session keepAlive(String session);
 
     void close(String session);
+
+    /** Says what the session means by some names. Refused with {@code NAME_IN_USE} if another means something else. */
+    void useNames(String session, UseNamesRequest request);
 
     Hold acquire(String lock, String hold, HoldRequest request);
 

@@ -15,6 +15,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
@@ -39,6 +40,8 @@ class ScriptedClient implements SynodClient {
     /** What was asked, in words. */
     final List<String> asked = new ArrayList<>();
 
+    final List<UseNamesRequest> named = new ArrayList<>();
+    final ArrayDeque<Runnable> namings = new ArrayDeque<>();
     final ArrayDeque<Runnable> opens = new ArrayDeque<>();
     final ArrayDeque<Supplier<Session>> keepAlives = new ArrayDeque<>();
     final ArrayDeque<Supplier<Hold>> holds = new ArrayDeque<>();
@@ -163,6 +166,12 @@ class ScriptedClient implements SynodClient {
         if (isSilent) {
             throw new SynodException.Unavailable("silent");
         }
+    }
+
+    @Override
+    public void useNames(String session, UseNamesRequest request) {
+        named.add(request);
+        Optional.ofNullable(namings.poll()).ifPresent(Runnable::run);
     }
 
     @Override

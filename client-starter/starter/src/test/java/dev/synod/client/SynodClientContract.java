@@ -13,8 +13,10 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.UseNamesRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -61,6 +63,23 @@ public abstract class SynodClientContract extends EventsContract {
 
             refused(ProblemType.SESSION_EXPIRED, () -> client().keepAlive(session));
             refused(ProblemType.SESSION_EXPIRED, () -> acquire(named("lock"), "h", session, "0s"));
+        }
+
+        @Test
+        void aNameHasOneMeaningWhileItsSessionLives() {
+            var job = named("cleanup");
+            var first = session("a");
+            var second = session("b");
+            client().useNames(first, use(job, "billing"));
+
+            refused(ProblemType.NAME_IN_USE, () -> client().useNames(second, use(job, "shipping")));
+            client().close(first);
+            client().useNames(second, use(job, "shipping"));
+        }
+
+        private static UseNamesRequest use(String job, String application) {
+            var use = new UseNamesRequest.Use(Optional.of("job"), Optional.of(job), Optional.of(application));
+            return new UseNamesRequest(Optional.of(List.of(use)));
         }
 
         @Test

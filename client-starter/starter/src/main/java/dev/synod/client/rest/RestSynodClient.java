@@ -16,6 +16,7 @@ import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.TransferLeadRequest;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
@@ -115,6 +116,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public void close(String session) {
         delete("/v1/sessions/{session}", session);
+    }
+
+    @Override
+    public void useNames(String session, UseNamesRequest request) {
+        post("/v1/sessions/{session}/names", request, Optional.empty(), session);
     }
 
     @Override

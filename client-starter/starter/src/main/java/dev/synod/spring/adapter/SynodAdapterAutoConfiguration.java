@@ -1,11 +1,13 @@
 package dev.synod.spring.adapter;
 
 import dev.synod.client.Locks;
+import dev.synod.client.SessionNames;
 import dev.synod.client.Timers;
 import dev.synod.spring.adapter.SynodLockProvider.Lifetime;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import java.util.Optional;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -59,16 +61,24 @@ public final class SynodAdapterAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(LockProvider.class)
         SynodLockProvider synodLockProvider(
-                SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
-            var prefix = settings.shedLockPrefix();
+                SynodAdvisors advice,
+                Timers timers,
+                ClientExecutors threads,
+                SynodAdapterProperties settings,
+                ObjectProvider<SessionNames> compared) {
+            var names = new ShedLockNames(settings.shedLockPrefix(), Optional.ofNullable(compared.getIfAvailable()));
             var lifetime = settings.shedLockEndsWithSession() ? Lifetime.OF_THE_SESSION : Lifetime.OF_ITS_TIMES;
-            return new SynodLockProvider(advice.locks(), timers, threads.executor(), prefix, lifetime);
+            return new SynodLockProvider(advice.locks(), timers, threads.executor(), names, lifetime);
         }
 
         @Bean
         SynodLockProviderSupplier synodLockProviderSupplier(
-                SynodAdvisors advice, Timers timers, ClientExecutors threads, SynodAdapterProperties settings) {
-            return new SynodLockProviderSupplier(synodLockProvider(advice, timers, threads, settings));
+                SynodAdvisors advice,
+                Timers timers,
+                ClientExecutors threads,
+                SynodAdapterProperties settings,
+                ObjectProvider<SessionNames> compared) {
+            return new SynodLockProviderSupplier(synodLockProvider(advice, timers, threads, settings, compared));
         }
     }
 }

@@ -8,8 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lockRegistryPrefix Prefix for the names of Spring Integration's locks. Applications with the same prefix share
  *     locks that have the same key.
- * @param shedLockPrefix Prefix for the names of ShedLock's locks. Applications with the same prefix share locks that
- *     have the same name.
+ * @param shedLockPrefix Prefix for the names of ShedLock's locks. It comes after synod.client.namespace.
  * @param shedLockEndsWithSession Whether ShedLock's locks end with the session, before lockAtMostFor and
  *     lockAtLeastFor. A dead instance then blocks no job, but a job without fencing can run twice at once.
  */

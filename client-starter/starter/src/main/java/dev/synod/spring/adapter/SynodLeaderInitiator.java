@@ -6,6 +6,8 @@ import dev.synod.spring.aop.ElectionParticipation;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.boot.ElectionUser;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,7 +40,7 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
  * {@code whenLost} says what happens to them. No other process gets the lead until they have ended.
  */
 public final class SynodLeaderInitiator
-        implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ApplicationReadyEvent> {
+        implements SmartLifecycle, BeanFactoryAware, ElectionUser, ApplicationListener<ApplicationReadyEvent> {
 
     private final Elections elections;
     private final String role;
@@ -74,6 +76,11 @@ public final class SynodLeaderInitiator
     @Override
     public void setBeanFactory(BeanFactory factory) {
         beans = Optional.of(factory);
+    }
+
+    @Override
+    public List<String> elections() {
+        return List.of(election);
     }
 
     private final class Standing implements Context {

@@ -51,7 +51,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
     private final Locks locks;
     private final LimitedHold.Timing timing;
-    private final LockNames names;
+    private final ShedLockNames names;
     private final Lifetime lifetime;
 
     /** Locks under which work is running, until they are unlocked or lost. */
@@ -66,8 +66,9 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     private final AtomicLong skipped = new AtomicLong();
 
     /**
-     * Lock names are the prefix and ShedLock's name. Applications with the same prefix in one cluster share them. A
-     * shutdown waits for the jobs only if this provider is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
+     * Lock names are the prefix and ShedLock's name. Unlike the starter's provider, this one has no namespace, and
+     * shares them with all applications that have the same prefix. A shutdown waits for the jobs only if this provider
+     * is a bean. To wrap one, use {@link SynodLockProviderSupplier}.
      */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix) {
         this(locks, timers, executor, prefix, Lifetime.OF_ITS_TIMES);
@@ -75,10 +76,14 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
     /** The same with locks that may also end with the session. */
     public SynodLockProvider(Locks locks, Timers timers, Executor executor, String prefix, Lifetime lifetime) {
+        this(locks, timers, executor, new ShedLockNames(prefix, Optional.empty()), lifetime);
+    }
+
+    SynodLockProvider(Locks locks, Timers timers, Executor executor, ShedLockNames names, Lifetime lifetime) {
         this.lifetime = lifetime;
         this.locks = locks;
         timing = new LimitedHold.Timing(timers, executor);
-        names = new LockNames(prefix);
+        this.names = names;
     }
 
     /** How long a lock can last. */
@@ -92,7 +97,8 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
     /**
      * Acquires the lock, if it is free now. Also returns empty if Synod is unavailable, and warns once for each outage.
      *
-     * @throws SynodException if Synod refuses the request, or its answer is lost
+     * @throws SynodException if Synod refuses the request, as when another application uses the name, or if its answer
+     *     is lost
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
@@ -106,7 +112,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
 
     private Optional<HeldLock> tryAcquire(String job, LockOptions options) {
         try {
-            var held = locks.tryAcquire(names.of(job), options, Duration.ZERO);
+            var held = locks.tryAcquire(names.use(job), options, Duration.ZERO);
             long runs = skipped.getAndSet(0);
             if (runs > 0) {
                 LOG.warn("Synod is available again, but ShedLock's jobs have skipped runs: {}", runs);

@@ -63,10 +63,18 @@ public final class LifecycleAdvisor extends StaticMethodMatcherPointcutAdvisor {
     }
 
     private LedLifecycle lead(Object bean) {
-        var start = ClassUtils.getMethod(bean.getClass(), "start");
-        var name = texts.constantName(annotation(bean.getClass()).orElseThrow().value(), start);
-        AnnotationTexts.requireNotReserved(name, start);
+        var name = election(bean.getClass()).orElseThrow();
         return new LedLifecycle((Lifecycle) bean, elections.of(name), timers.get(), threads);
+    }
+
+    /** The election that a bean of this class follows; empty if it has no annotation. */
+    public Optional<String> election(Class<?> type) {
+        return annotation(type).map(annotation -> {
+            var start = ClassUtils.getMethod(type, "start");
+            var name = texts.constantName(annotation.value(), start);
+            AnnotationTexts.requireNotReserved(name, start);
+            return name;
+        });
     }
 
     /** Spring asks this of each bean's class while the application starts, so a misuse stops the start. */

@@ -81,7 +81,17 @@ final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
      * @param maxAttempts for each firing
      * @param overlap whether a run may begin while another is at work
      */
-    record Job(String name, Schedule firings, int maxAttempts, boolean overlap) {}
+    record Job(String name, Schedule firings, int maxAttempts, boolean overlap) {
+
+        private static final int LONGEST_SCHEDULE = 1_024;
+
+        /** What all instances must agree on. One whose schedule is disabled has no firings that could differ. */
+        Optional<String> schedule() {
+            return firings instanceof Schedule.ByHand
+                    ? Optional.empty()
+                    : Optional.of(KeyNames.shortened(firings.text(), LONGEST_SCHEDULE));
+        }
+    }
 
     /** What all jobs of a process share. */
     record Context(
@@ -195,8 +205,9 @@ final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
         }
     }
 
-    private Claim claim(Instant firing) {
-        return context.runs().get().tryClaim(new ClaimOptions(job.name(), firing, job.maxAttempts(), job.overlap()));
+    private Claim claim(Instant firing, Optional<String> schedule) {
+        var options = new ClaimOptions(job.name(), firing, job.maxAttempts(), job.overlap());
+        return context.runs().get().tryClaim(options, schedule);
     }
 
     @Override
@@ -242,7 +253,9 @@ final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
     }
 
     private Optional<ClaimedRun> ordered(OrderedRun run) {
-        var claimed = run.isNow() ? claim(run.firing()).granted() : claimIfPossible(run.firing(), triedAgain -> {});
+        var claimed = run.isNow()
+                ? claim(run.firing(), Optional.empty()).granted()
+                : claimIfPossible(run.firing(), triedAgain -> {});
         run.begin(claimed);
         if (claimed.isPresent()) {
             begun.add(run);
@@ -257,7 +270,7 @@ final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
      */
     private Optional<ClaimedRun> claimIfPossible(Instant firing, Consumer<Instant> ifAway) {
         try {
-            var claim = claim(firing);
+            var claim = claim(firing, job.schedule());
             if (claim != Claim.Denied.BLOCKED) {
                 missed.settle(firing);
             }
@@ -266,6 +279,10 @@ final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
             return claim.granted();
         } catch (SynodException.Refused refused) {
             missed.settle(firing);
+            if (refused.type() == ProblemType.NAME_IN_USE) {
+                obstacle.set(String.valueOf(refused.getMessage())); // SessionNames has logged it
+                return Optional.empty();
+            }
             if (refused.type() != ProblemType.JOB_PAUSED) {
                 throw refused;
             }

@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
@@ -124,6 +125,11 @@ public final class SynodAdvisors {
     /** Stops the running calls under locks that have asked for it by {@code whenLost}. */
     public void interruptCalls() {
         running.interrupt();
+    }
+
+    /** The names of the jobs with {@code @OncePerCluster}. */
+    public Set<String> jobNames() {
+        return jobs.names();
     }
 
     OncePerClusterGuardFactory jobs() {

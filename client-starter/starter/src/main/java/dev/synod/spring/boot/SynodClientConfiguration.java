@@ -10,6 +10,7 @@ import dev.synod.client.SessionElections;
 import dev.synod.client.SessionEvents;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
+import dev.synod.client.SessionNames;
 import dev.synod.client.SessionRuns;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodClient;
@@ -20,6 +21,7 @@ import dev.synod.client.rest.RestSettings;
 import dev.synod.client.rest.RestSynodClient;
 import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.LifecycleAdvisor;
 import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.SynodProperties.Mode;
 import dev.synod.spring.transaction.LockUse;
@@ -27,6 +29,7 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
@@ -36,6 +39,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -151,6 +155,28 @@ class SynodClientConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnBean(SessionKeeper.class)
+    SessionNames synodNames(SynodClient client, SessionKeeper keeper, SynodProperties settings, Environment sources) {
+        return new SessionNames(client, keeper, settings.naming(sources));
+    }
+
+    /** These beans enter their elections when they start, which is usually after the names are compared. */
+    @Bean
+    ElectionUser synodLifecycleElections(LifecycleAdvisor advisor, ApplicationContext context) {
+        return () -> context.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
+                .flatMap(bean -> advisor.election(AopProxyUtils.ultimateTargetClass(bean)).stream())
+                .toList();
+    }
+
+    @Bean
+    @ConditionalOnBean(SessionNames.class)
+    NamesLifecycle synodNamesLifecycle(
+            SessionNames names, SynodAdvisors advice, ObjectProvider<ElectionUser> others, SynodProperties settings) {
+        return new NamesLifecycle(names, advice, others, settings.start());
+    }
+
+    @Bean
     @ConditionalOnMissingBean(Locks.class)
     @ConditionalOnBean(SessionKeeper.class)
     Locks synodLocks(SynodClient client, SessionKeeper keeper, Timers timers, ClientExecutors threads) {
@@ -164,14 +190,16 @@ class SynodClientConfiguration {
     SessionElections synodElections(
             SynodClient client, SessionKeeper keeper, ClientExecutors threads, ApplicationContext context) {
         var value = HostProcessName.of(context.getBean(SynodProperties.class), context.getEnvironment());
-        return new SessionElections(client, keeper, context.getBean(Timers.class), threads.executor(), value);
+        var names = context.getBean(SessionNames.class);
+        return new SessionElections(client, keeper, context.getBean(Timers.class), threads.executor(), value, names);
     }
 
     @Bean
     @ConditionalOnMissingBean(Runs.class)
     @ConditionalOnBean(SessionKeeper.class)
-    Runs synodRuns(SynodClient client, SessionKeeper keeper, Timers timers, ClientExecutors threads) {
-        return new SessionRuns(client, keeper, timers, threads.executor());
+    Runs synodRuns(
+            SynodClient client, SessionKeeper keeper, Timers timers, ClientExecutors threads, SessionNames names) {
+        return new SessionRuns(client, keeper, timers, threads.executor(), names);
     }
 
     @Bean

@@ -1,16 +1,19 @@
 package dev.synod.spring.boot;
 
+import dev.synod.client.Naming;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.Timers;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.Environment;
 
 /**
  * Settings of the Synod client.
@@ -33,6 +36,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     has said who leads. After that time they are skipped.
  * @param drainTimeout How long a shutdown waits for running calls: first for leader-only methods, then for calls under
  *     locks and for scheduled runs. Calls that take longer keep their locks and leads until they or the JVM end.
+ * @param namespace Prefix for the names of this application's jobs, elections and ShedLock locks. Set or change it only
+ *     while no instance runs without it. Other locks, topics and listeners keep their names.
+ * @param sharedNames Jobs, elections and ShedLock names that other applications may use too; * stands for any text.
+ *     Otherwise the application that comes second is refused.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(
@@ -46,7 +53,9 @@ public record SynodProperties(
         @Nullable Path tokenFile,
         @Nullable String sslBundle,
         @DefaultValue("10s") Duration leaderWait,
-        @DefaultValue("10s") Duration drainTimeout) {
+        @DefaultValue("10s") Duration drainTimeout,
+        @Nullable String namespace,
+        @DefaultValue List<String> sharedNames) {
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
@@ -58,6 +67,8 @@ public record SynodProperties(
 
     /** As the cluster allows it. */
     private static final Pattern PROCESS = Pattern.compile("(?!synod\\.)[A-Za-z0-9][A-Za-z0-9._:-]{0,199}");
+
+    private static final Pattern NAMESPACE = Pattern.compile("(?!synod(\\.|$))[A-Za-z0-9][A-Za-z0-9._:-]{0,49}");
 
     private static final int LAST_PORT = 65_535;
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -95,9 +106,28 @@ public record SynodProperties(
             throw new InvalidSettingException(
                     "synod.client.token and synod.client.token-file are both set", "Remove one of them.");
         }
+        namespace = namespace == null || namespace.isBlank() ? null : requireNamespace(namespace.strip());
+        sharedNames = sharedNames.stream().map(String::strip).toList();
         startTimeout = Timers.finite(startTimeout);
         leaderWait = Timers.finite(leaderWait);
         drainTimeout = Timers.finite(drainTimeout);
+    }
+
+    private static String requireNamespace(String namespace) {
+        if (!NAMESPACE.matcher(namespace).matches()) {
+            throw new InvalidSettingException(
+                    "synod.client.namespace is '" + namespace + "', which cannot begin a name in the cluster",
+                    "Use letters, digits and . _ : - only, at most 50. Begin with a letter or a digit. 'synod' is"
+                            + " reserved.");
+        }
+        return namespace;
+    }
+
+    /** How this application names its jobs and elections. */
+    public Naming naming(Environment environment) {
+        var application = environment.getProperty("spring.application.name", "").strip();
+        return new Naming(
+                Optional.of(application).filter(name -> !name.isEmpty()), Optional.ofNullable(namespace), sharedNames);
     }
 
     /** The endpoints as addresses. */

@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import dev.synod.client.Naming;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.ClusterConcurrencyLimit;
 import dev.synod.spring.DistributedLock;
@@ -12,6 +13,7 @@ import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.boot.ElectionUser;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -28,9 +30,9 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the methods with {@link CausalListener}, and checks at start-up that they can work. */
-final class ListenerBeans implements SmartInitializingSingleton {
+final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
 
-    static final String ELECTION = "listener:";
+    static final String ELECTION = Naming.LISTENER;
 
     private final ConfigurableListableBeanFactory beans;
     private final AnnotationTexts texts;
@@ -44,6 +46,11 @@ final class ListenerBeans implements SmartInitializingSingleton {
     /** All listeners; empty until the beans have been created. */
     List<Listener> all() {
         return List.copyOf(found);
+    }
+
+    @Override
+    public List<String> elections() {
+        return all().stream().map(Listener::election).toList();
     }
 
     @Override

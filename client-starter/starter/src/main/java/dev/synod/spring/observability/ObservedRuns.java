@@ -25,19 +25,24 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
 
     @Override
     public Claim tryClaim(ClaimOptions claim) {
+        return tryClaim(claim, Optional.empty());
+    }
+
+    @Override
+    public Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
         var run = observations.begin(observations.of(SynodObservation.RUN).with(SynodKey.JOB, claim.job()));
         var granted = new AtomicReference<Optional<ClaimedRun>>(Optional.empty());
         Claim claimed;
         try {
             claimed = run.within(() -> {
-                var answer = runs.tryClaim(claim);
+                var answer = runs.tryClaim(claim, schedule);
                 granted.set(answer.granted());
                 return answer;
             });
         } catch (RuntimeException | Error failed) {
             // If a handler has thrown, the caller never gets the run.
             granted.get().ifPresent(mine -> mine.failed("its observation threw " + failed.getClass().getName()));
-            run.end(isPaused(failed) ? SynodOutcome.SKIPPED : SynodOutcome.FAILED);
+            run.end(isSkipped(failed) ? SynodOutcome.SKIPPED : SynodOutcome.FAILED);
             throw failed;
         }
         if (claimed.granted().isEmpty()) {
@@ -50,8 +55,9 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
         return new Claim.Granted(new Observed(mine, run));
     }
 
-    private static boolean isPaused(Throwable unanswered) {
-        return unanswered instanceof SynodException.Refused refused && refused.type() == ProblemType.JOB_PAUSED;
+    private static boolean isSkipped(Throwable unanswered) {
+        return unanswered instanceof SynodException.Refused refused
+                && (refused.type() == ProblemType.JOB_PAUSED || refused.type() == ProblemType.NAME_IN_USE);
     }
 
     private record Observed(ClaimedRun claimed, Observations.Begun run) implements ClaimedRun {

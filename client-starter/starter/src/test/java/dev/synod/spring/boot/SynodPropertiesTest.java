@@ -8,10 +8,15 @@ import dev.synod.spring.boot.SynodClientConfiguration.HostProcessName;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Are the settings read as they were meant? */
 class SynodPropertiesTest {
@@ -24,7 +29,7 @@ class SynodPropertiesTest {
         var second = Duration.ofSeconds(1);
         return new SynodProperties(
                 SynodProperties.Mode.SIDECAR, List.of(endpoints), process, second, StartPolicy.LAZY, second, null, null,
-                null, second, second);
+                null, second, second, null, List.of());
     }
 
     @Test
@@ -69,10 +74,27 @@ class SynodPropertiesTest {
         var endless = Duration.ofDays(999_999);
         var settings = new SynodProperties(
                 SynodProperties.Mode.SIDECAR, List.of("http://localhost"), null, Duration.ofSeconds(1),
-                StartPolicy.WAIT, endless, null, null, null, endless, endless);
+                StartPolicy.WAIT, endless, null, null, null, endless, endless, null, List.of());
 
         assertThat(List.of(settings.startTimeout(), settings.leaderWait(), settings.drainTimeout()))
                 .allSatisfy(wait -> assertThat(wait.toNanos()).isGreaterThan(Duration.ofDays(3650).toNanos()));
+    }
+
+    private static SynodProperties in(String namespace) {
+        var source = new MapConfigurationPropertySource(Map.of("synod.client.namespace", namespace));
+        return new Binder(source).bindOrCreate("synod.client", SynodProperties.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', cleanup", "' shop ', shop.cleanup", "shop., shop.cleanup", "shop-, shop-cleanup"})
+    void aNamespaceComesBeforeAName(String namespace, String job) {
+        assertThat(in(namespace).naming(new MockEnvironment()).job("cleanup")).isEqualTo(job);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"my shop", "synod", "synod.shop", "-shop", "${unset}"})
+    void aNamespaceThatCannotBeginANameIsRefused(String namespace) {
+        assertThatThrownBy(() -> in(namespace)).rootCause().hasMessageContaining("synod.client.namespace is");
     }
 
     /** Otherwise the coordinator refuses each session, and the application waits for ever. */

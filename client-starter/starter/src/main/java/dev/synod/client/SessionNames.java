@@ -1,0 +1,278 @@
+package dev.synod.client;
+
+import dev.synod.api.Problem;
+import dev.synod.api.ProblemType;
+import dev.synod.api.UseNamesRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Tells the cluster what this process means by its names: whose jobs, elections and ShedLock locks they are, and which
+ * schedule a job has. The cluster refuses that while a live session means something else.
+ *
+ * <p>Each name costs one request in each session. Spec: {@code Names.tla}.
+ */
+public final class SessionNames {
+
+    /** Of each kind. Further names are not compared: a program that makes them from ids must not fill the cluster. */
+    private static final int MOST = 1_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionNames.class);
+    private static final String NOT_UPGRADED = "The Synod cluster is below feature level 12, which this starter needs:"
+            + " upgrade all its nodes, and then run synod upgrade --finish.";
+
+    private final SynodClient client;
+    private final SessionKeeper keeper;
+    private final Naming naming;
+    private final AtomicBoolean isBegun = new AtomicBoolean();
+
+    /** What is known of each name, by its kind and its name in the cluster. */
+    private final Map<Kind, Map<String, Status>> known = new EnumMap<>(Kind.class);
+
+    /** The last session in which a request has succeeded, which shows that the cluster has the feature level. */
+    private Optional<ActiveSession> answered = Optional.empty();
+
+    public SessionNames(SynodClient client, SessionKeeper keeper, Naming naming) {
+        this.client = client;
+        this.keeper = keeper;
+        this.naming = naming;
+    }
+
+    private enum Kind {
+        JOB,
+        ELECTION,
+        LOCK,
+        SCHEDULE;
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** @param written the name as the application's code has it */
+    private record Use(Kind kind, String written, String name, String value) {}
+
+    /**
+     * A name as this process has last wanted it.
+     *
+     * @param session in which the cluster has granted it
+     * @param refusal the cluster's last answer, if that was no
+     */
+    private record Status(Use use, Optional<ActiveSession> session, Optional<String> refusal) {}
+
+    public Naming naming() {
+        return naming;
+    }
+
+    /** Notes the jobs and elections that are known before their first use. */
+    public synchronized void expect(Collection<String> jobs, Collection<String> elections) {
+        Stream.concat(jobs.stream().flatMap(this::ofJob), elections.stream().flatMap(this::ofElection))
+                .filter(this::hasRoom)
+                .forEach(use -> note(new Status(use, Optional.empty(), Optional.empty())));
+    }
+
+    /**
+     * Asks for the expected names now, if there is a session.
+     *
+     * @throws SynodException.Refused with {@code NAME_IN_USE} or {@code NOT_UPGRADED}; other failures are left to the
+     *     first use of each name
+     */
+    public void check() {
+        try {
+            keeper.living().ifPresent(this::askForAll);
+        } catch (SynodException failed) {
+            if (failed instanceof SynodException.Refused refused && isFinal(refused)) {
+                throw refused;
+            }
+            LOG.debug("the names are compared at their first use: {}", failed.getMessage());
+        }
+    }
+
+    private static boolean isFinal(SynodException.Refused refused) {
+        return refused.type() == ProblemType.NAME_IN_USE || refused.type() == ProblemType.NOT_UPGRADED;
+    }
+
+    /** Asks again in each new session. Otherwise the name of a nightly job would be free for hours after an outage. */
+    public void keep() {
+        if (isBegun.compareAndSet(false, true)) {
+            keeper.onOpened(() -> {
+                try {
+                    check();
+                } catch (SynodException.Refused refused) {
+                    LOG.error(refused.problem().detail());
+                }
+            });
+        }
+    }
+
+    private void askForAll(ActiveSession active) {
+        List<Use> uses;
+        synchronized (this) {
+            uses = known.values().stream()
+                    .flatMap(ofKind -> ofKind.values().stream())
+                    .filter(status -> status.refusal().isEmpty() && !isGranted(status.use(), active))
+                    .map(Status::use)
+                    .toList();
+            if (uses.isEmpty() && answered.equals(Optional.of(active))) {
+                return;
+            }
+        }
+        ask(active, uses);
+    }
+
+    /** Comes before each claim. The schedule comes last: that of another application must not get in first. */
+    void useJob(ActiveSession active, String job, Optional<String> schedule) {
+        ofJob(job).forEach(use -> use(active, use));
+        schedule.ifPresent(text -> use(active, new Use(Kind.SCHEDULE, job, naming.job(job), text)));
+    }
+
+    /** Comes before each candidate. */
+    void useElection(ActiveSession active, String election) {
+        ofElection(election).forEach(use -> use(active, use));
+    }
+
+    /**
+     * Comes before each acquisition of a lock that stands for a job.
+     *
+     * @param written the job's name in the application's code
+     * @param lock the lock's name in the cluster
+     * @throws SynodException.Refused with {@code NAME_IN_USE} if another application uses the lock
+     * @throws SynodException.Unavailable if there is no session
+     */
+    public void useLock(String written, String lock) {
+        ofApplication(Kind.LOCK, written, lock).forEach(use -> {
+            keeper.awaitFirstAnswer();
+            use(keeper.require(Duration.ZERO), use);
+        });
+    }
+
+    private Stream<Use> ofJob(String job) {
+        return ofApplication(Kind.JOB, job, naming.job(job));
+    }
+
+    private Stream<Use> ofElection(String election) {
+        return ofApplication(Kind.ELECTION, election, naming.election(election));
+    }
+
+    private Stream<Use> ofApplication(Kind kind, String written, String name) {
+        return naming.application().stream()
+                .filter(application -> !naming.isShared(written) && !naming.isShared(name))
+                .map(application -> new Use(kind, written, name, application));
+    }
+
+    private void use(ActiveSession active, Use use) {
+        synchronized (this) {
+            if (isGranted(use, active) || !hasRoom(use)) {
+                return;
+            }
+            // The cluster gives up the earlier value even if it refuses this one, or if its answer is lost.
+            note(new Status(use, Optional.empty(), status(use).flatMap(Status::refusal)));
+        }
+        try {
+            ask(active, List.of(use));
+        } catch (SynodException.Refused refused) {
+            var detail = refused.problem().detail();
+            if (isFinal(refused) && noteRefusal(use, detail)) {
+                LOG.atLevel(use.kind() == Kind.SCHEDULE ? Level.WARN : Level.ERROR).log(detail);
+            }
+            throw refused;
+        }
+    }
+
+    /** Returns whether it is news. */
+    private synchronized boolean noteRefusal(Use use, String detail) {
+        var before = status(use).flatMap(Status::refusal);
+        note(new Status(use, Optional.empty(), Optional.of(detail)));
+        return !before.equals(Optional.of(detail));
+    }
+
+    private void ask(ActiveSession active, List<Use> uses) {
+        var body = new ArrayList<UseNamesRequest.@Nullable Use>();
+        uses.forEach(use -> body.add(new UseNamesRequest.Use(
+                Optional.of(use.kind().text()), Optional.of(use.name()), Optional.of(use.value()))));
+        try {
+            client.useNames(active.session(), new UseNamesRequest(Optional.of(body)));
+        } catch (SynodException.UnknownOutcome lost) { // what the caller wants to do with the name has not happened
+            throw new SynodException.Unavailable(String.valueOf(lost.getMessage()), lost);
+        } catch (SynodException.Refused refused) {
+            if (SessionKeeper.hasEnded(refused)) {
+                keeper.ended(active);
+                throw new SynodException.Unavailable("this process has lost its session", refused);
+            }
+            throw explained(refused, uses);
+        }
+        synchronized (this) {
+            answered = Optional.of(active);
+            uses.forEach(use -> note(new Status(use, answered, Optional.empty())));
+        }
+    }
+
+    /** Adds the remedy in the terms of the application. */
+    private static SynodException.Refused explained(SynodException.Refused refused, List<Use> uses) {
+        var problem = refused.problem();
+        return switch (refused.type()) {
+            // A node of release 0.1.0 does not know the path.
+            case NOT_UPGRADED, NOT_FOUND -> refusal(ProblemType.NOT_UPGRADED, NOT_UPGRADED, Map.of());
+            case NAME_IN_USE -> uses.stream()
+                    .filter(use -> use.kind().text().equals(problem.fields().get("kind"))
+                            && use.name().equals(problem.fields().get("name")))
+                    .findFirst()
+                    .map(use -> refusal(refused.type(), problem.detail() + " " + remedy(use), problem.fields()))
+                    .orElse(refused);
+            default -> refused;
+        };
+    }
+
+    private static SynodException.Refused refusal(ProblemType type, String detail, Map<String, Object> fields) {
+        return new SynodException.Refused(type, Problem.of(type, detail, fields));
+    }
+
+    private static String remedy(Use use) {
+        if (use.kind() == Kind.SCHEDULE) {
+            return "This process skips its firings until all such sessions have ended. Unless a deployment is changing"
+                    + " the schedule, give all instances the same one, and set the zone in @Scheduled.";
+        }
+        var apart = use.kind() == Kind.ELECTION && use.written().startsWith(Naming.LISTENER)
+                ? "Give the listener another name."
+                : "Choose another name, or set synod.client.namespace while no instance of " + use.value()
+                        + " runs without it.";
+        return apart + " If both must share it, as when one application is renamed, add " + use.written()
+                + " to synod.client.shared-names.";
+    }
+
+    private Optional<Status> status(Use use) {
+        return Optional.ofNullable(ofKind(use).get(use.name()));
+    }
+
+    private boolean isGranted(Use use, ActiveSession active) {
+        return status(use)
+                .filter(status -> status.use().value().equals(use.value()))
+                .flatMap(Status::session)
+                .equals(Optional.of(active));
+    }
+
+    private boolean hasRoom(Use use) {
+        return ofKind(use).size() < MOST || status(use).isPresent();
+    }
+
+    private void note(Status status) {
+        ofKind(status.use()).put(status.use().name(), status);
+    }
+
+    private Map<String, Status> ofKind(Use use) {
+        return known.computeIfAbsent(use.kind(), kind -> new LinkedHashMap<>());
+    }
+}
