@@ -11,6 +11,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Gives tests a {@link SynodControl} parameter: a cluster in their own JVM, with a clock that only the test advances.
  *
+ * <pre>{@code
+ * @SynodTest
+ * @SpringBootTest
+ * class ReportsTest {
+ *     @Test
+ *     void onlyTheLeaderReports(SynodControl synod, @Autowired Reports reports) {
+ *         synod.otherLeads("reports");
+ *         synod.advance(Duration.ofMinutes(1));
+ *         assertThat(reports.sent()).isZero();
+ *     }
+ * }
+ * }</pre>
+ *
  * <p>With {@code @SpringBootTest}, the application is the process under test, and its control is also a bean.
  * {@code @Scheduled} methods run when the test advances the time.
  * The cluster and its clock live as long as the application context, which Spring reuses for other tests with the same
@@ -20,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * application itself has published, run or locked stays. To get a new cluster, use {@code @DirtiesContext}.
  *
  * <p>Applications with different configurations have different clusters. If they share a database, the fencing tokens
- * and cursors of one do not fit the other: "Tests" in the reference says what to do.
+ * of an older one are stale once a newer one has called a fenced method: empty {@code synod_fence} before such tests.
  *
  * <p>In a slice, such as {@code @WebMvcTest}, Synod's annotations work in the beans that the slice loads.
  *

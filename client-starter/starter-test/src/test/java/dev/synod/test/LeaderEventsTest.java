@@ -71,7 +71,7 @@ class LeaderEventsTest {
         assertThat(heard()).containsExactly("granted", "revoked", "granted");
     }
 
-    /** spring-cloud-kubernetes#1955, #2032: who could reach nobody believed that it led. */
+    /** A leader that reaches nobody must not go on believing that it leads. */
     @Test
     void whoReachesNobodyIsRevokedToo() {
         synod.cutOff();
@@ -81,7 +81,7 @@ class LeaderEventsTest {
         assertThat(initiator.leadership()).isEmpty();
     }
 
-    /** spring-cloud-kubernetes#210: one that came back was not granted it. */
+    /** A former leader that comes back can lead again. */
     @Test
     void whoComesBackIsGrantedItAgain() {
         var first = initiator.leadership().orElseThrow().fencingToken();

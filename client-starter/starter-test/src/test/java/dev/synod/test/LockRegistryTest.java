@@ -65,7 +65,7 @@ class LockRegistryTest {
         assertThat(process.isFree(NAME)).isTrue();
     }
 
-    /** spring-integration#1888, #2660: the lock of the JVM stayed locked when the other was lost. */
+    /** No lock of the JVM stays locked when that of the cluster is lost. */
     @Test
     void aLockThatWasLostIsSaidToBeAndCanBeLockedAgain() {
         var lock = registry.obtain("orders");
@@ -78,7 +78,7 @@ class LockRegistryTest {
         assertThatCode(lock::unlock).doesNotThrowAnyException();
     }
 
-    /** spring-integration#3272: a lock outlives no time to live that nobody renews, and the session renews the rest. */
+    /** A lock ends at a time to live that nobody renews, and the session renews all others. */
     @Test
     @Timeout(180) // an hour of heartbeats takes 15 s of processor time, and other modules are tested meanwhile
     void aLockWithoutATimeToLiveIsKeptWhileTheSessionIs() {

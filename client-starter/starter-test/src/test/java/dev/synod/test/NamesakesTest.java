@@ -51,7 +51,7 @@ class NamesakesTest {
         return new Pod(client, session, reports);
     }
 
-    /** spring-cloud-kubernetes#210: it took itself for the one before it, and was never granted the lead. */
+    /** A process with the name of the one before it does not take itself for that one. */
     @Test
     void whoIsStartedAgainAfterACrashLeadsWhenTheSessionBeforeItHasEnded() {
         var first = start();

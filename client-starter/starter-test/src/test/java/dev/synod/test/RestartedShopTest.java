@@ -72,7 +72,7 @@ class RestartedShopTest {
         assertThat(shop.report()).isEqualTo("reported");
     }
 
-    /** ShedLock#322: what a process had begun when it died was not done before the next day. */
+    /** What a process had begun when it died does not wait for the next firing. */
     @Test
     void whatWasLeftBehindWhileNobodyRanIsDoneAfterTheStart(SynodControl synod) {
         context.stop();
@@ -86,7 +86,7 @@ class RestartedShopTest {
         assertThat(shop.billed()).hasSize(1);
     }
 
-    /** consul#4439, #800: who waited for a lock ignored SIGTERM until it had it, and then began its work. */
+    /** A process that waits for a lock does not begin its work after SIGTERM. */
     @Test
     void whoWaitsForALockWhenItsProcessStopsNeverGetsIt(SynodControl synod) throws Exception {
         var theirs = synod.otherTakesLock("ledger");

@@ -94,7 +94,6 @@ class ShedLockTest {
         assertThat(process.isFree(NAME)).isTrue();
     }
 
-    /** ShedLock#1587: a pod was killed, and its job locked for twelve hours. */
     @Test
     void ifThatIsChosenAProcessThatDiesKeepsItNoLongerThanItsSession() {
         var ofSession =
@@ -247,7 +246,6 @@ class ShedLockTest {
         assertThat(output).containsOnlyOnce("skipped runs: 2");
     }
 
-    /** ShedLock#1596: a job longer than lockAtMostFor ran twice, and nobody heard of it. */
     @Test
     void aTaskThatTakesLongerThanAtMostHasLostItAndThatIsSaid(CapturedOutput output) throws Exception {
         var result = run(SECOND.multipliedBy(5), () -> {
@@ -315,7 +313,7 @@ class ShedLockTest {
         assertThat(process.isFree(NAME)).isTrue();
     }
 
-    /** ShedLock#639: what a clock on the wall says decides nothing. */
+    /** The application's wall clock decides nothing. */
     @Test
     void aClockThatIsWrongByYearsChangesNothing() {
         var years = Duration.ofDays(4_000);
@@ -328,7 +326,7 @@ class ShedLockTest {
         }
     }
 
-    /** ShedLock#2047: unlocking late must not take away what the next has. */
+    /** Unlocking late must not take away what the next has. */
     @Test
     void whoUnlocksLateLeavesTheNextHolderItsLock() {
         var lock = locked(SECOND, Duration.ZERO);

@@ -107,7 +107,7 @@ class ShopTest {
         assertThat(theirs.fencingToken()).isPositive();
     }
 
-    /** spring-cloud-commons#173: an application that is unwell must be able to give up its lead. */
+    /** An application that is unwell must be able to give up its lead. */
     @Test
     void whoStepsDownLeadsNoMoreUntilItStandsAgain(SynodControl synod, @Autowired Elections elections) {
         var reports = elections.stand("reports");

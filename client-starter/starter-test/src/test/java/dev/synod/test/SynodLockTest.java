@@ -216,7 +216,7 @@ class SynodLockTest {
         assertThat(process.isFree("ledger")).isTrue();
     }
 
-    /** jetcd#291: who had given up was granted it later, and nobody else was. */
+    /** A waiter that has given up does not keep the lock from the others. */
     @Test
     void whoWaitedForLongInVainIsNotGrantedItLater() throws Exception {
         var theirs = synod.otherTakesLock("ledger");

@@ -126,7 +126,7 @@ class SessionLocksTest {
         assertThat(client.asked).containsExactly("acquire in s1 waiting 5ms");
     }
 
-    /** etcd#11456, curator#1121. */
+    /** The session may end while its request waits. */
     @Test
     void aGrantThatComesAfterTheSessionsEndIsNotReturned() {
         client.holds.add(() -> {
@@ -301,7 +301,7 @@ class SessionLocksTest {
         assertThat(client.wanted.stream().distinct()).hasSize(1);
     }
 
-    /** jetcd#291: it was granted the lock later, and nobody knew. */
+    /** Otherwise it would be granted the lock later, and nobody would know. */
     @Test
     void whoseWaitEndsInAnErrorLeavesTheQueue() {
         client.holds.add(() -> ScriptedClient.waiting("s1"));

@@ -143,6 +143,17 @@ class ExamplesTest {
     }
 
     @Test
+    void theConsumerRunsAtTheLeaderOnly(SynodControl synod, @Autowired PaymentFeed feed) {
+        var theirs = synod.otherLeads("payments");
+        synod.advance(Duration.ofSeconds(1));
+        assertThat(feed.isSubscribed()).isFalse();
+
+        theirs.close();
+        synod.advance(Duration.ofSeconds(1));
+        assertThat(feed.isSubscribed()).isTrue();
+    }
+
+    @Test
     void aCandidateHearsOfItsLeadAndOfTheEndOfItsSession(SynodControl synod, @Autowired Inbox inbox) {
         var candidacy = inbox.watch();
         synod.advance(Duration.ofSeconds(1));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 /** Does what keeps the session outlast a machine that has no thread to give? */
 class ClientExecutorsTest {
 
-    /** redisson#5698: a renewal that failed once was the last. */
+    /** A renewal that fails once must not be the last. */
     @Test
     @Timeout(20)
     void whatFindsNoThreadIsBegunLater() throws InterruptedException {

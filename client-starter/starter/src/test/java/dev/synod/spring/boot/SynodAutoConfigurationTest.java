@@ -116,7 +116,7 @@ class SynodAutoConfigurationTest {
                 .hasMessageContaining("needs Java 21, but this is Java " + Runtime.version().feature());
     }
 
-    /** plugin-barman-cloud#615: the new pod was ready only as a leader, and the old one led until the new was ready. */
+    /** Otherwise a new pod would be ready only as a leader, and the old one would lead until it is ready. */
     @Test
     void whoDoesNotLeadIsHealthyToo() {
         runner.withConfiguration(AutoConfigurations.of(SynodActuatorAutoConfiguration.class))

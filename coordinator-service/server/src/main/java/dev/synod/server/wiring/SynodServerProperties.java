@@ -89,8 +89,8 @@ public record SynodServerProperties(
      * How many of its newest events a topic keeps. The limits apply to the whole cluster: set them to the same values
      * at all nodes.
      *
-     * @param perTopic maximum number of events; 10,000 if neither is set
-     * @param bytesPerTopic maximum size of the events; 16 MiB if neither is set
+     * @param perTopic maximum number of events in a topic; 10,000 if neither is set
+     * @param bytesPerTopic maximum size of a topic's events; 16 MiB if neither is set
      */
     public record Events(@Nullable Integer perTopic, @Nullable DataSize bytesPerTopic) {}
 
@@ -99,8 +99,8 @@ public record SynodServerProperties(
      *
      * @param url {@code h2}: a file in each node's data directory; {@code jdbc:postgresql://host:5432/synod}: a
      *     database that the nodes share. Without it there is no archive, and a topic's oldest events are deleted
-     * @param username user of that database, who creates and uses the tables {@code synod_archive_*}
-     * @param password password of that user
+     * @param username user of the archive's database, who creates and uses the tables {@code synod_archive_*}
+     * @param password password of {@code username}
      */
     public record Archive(
             @Nullable String url, @Nullable String username, @Nullable String password) {}
@@ -110,9 +110,9 @@ public record SynodServerProperties(
      *
      * @param callers file that says who may do what over the API; reloaded when it changes. Without it, everyone who
      *     reaches the API may do everything
-     * @param open whether this instance may listen beyond loopback without authentication. Set {@code true} only if you
+     * @param open whether this node may listen beyond loopback without authentication. Set {@code true} only if you
      *     trust everyone who can reach it
-     * @param hosts names, separated by commas, by which an instance on loopback is called besides the local ones:
+     * @param hosts names, separated by commas, by which a node on loopback is called besides the local ones:
      *     {@code localhost}, names without a dot, and names below {@code localhost} and {@code internal}. Without
      *     {@code callers}, it refuses requests for other hosts and from web pages of other hosts
      */
@@ -123,11 +123,11 @@ public record SynodServerProperties(
      * The audit log: one line of JSON for each request of the API, with the caller, its address, the operation and
      * whether it was allowed.
      *
-     * @param file its newest file, or {@code none}. Default: {@code audit/audit.jsonl} in the data directory of a voter
+     * @param file the audit log, or {@code none}. Default: {@code audit/audit.jsonl} in the data directory of a voter
      *     if {@code synod.security.callers} is set, else none
-     * @param reads whether it contains reads that were allowed
-     * @param size maximum size of all its files together
-     * @param age after which time an old file is deleted
+     * @param reads whether the audit log contains reads that were allowed
+     * @param size maximum size of all files of the audit log together
+     * @param age after which time an old file of the audit log is deleted
      */
     public record Audit(
             @Nullable Path file,
@@ -153,7 +153,7 @@ public record SynodServerProperties(
     /**
      * Traces of requests, by OpenTelemetry.
      *
-     * @param endpoint address of a collector that takes them by OTLP over HTTP, such as {@code http://collector:4318}.
+     * @param endpoint address of a collector of traces, by OTLP over HTTP, such as {@code http://collector:4318}.
      *     Without it, there are none
      * @param probability the share of requests that are recorded, 0 to 1, if the caller has not decided it in the
      *     header {@code traceparent}
@@ -164,10 +164,10 @@ public record SynodServerProperties(
      * The journal, which stores votes and decrees.
      *
      * @param type {@code file}: in the data directory; {@code jpa}: in a PostgreSQL database, for nodes without a disk
-     * @param url URL of that database, {@code jdbc:postgresql://host:5432/synod}; nodes may share it
-     * @param username user of that database, who creates and uses the tables {@code synod_journal_*}
-     * @param password password of that user
-     * @param onFailover {@code stop}: the node does not start if a standby of that database was promoted, since it may
+     * @param url URL of the journal's database, {@code jdbc:postgresql://host:5432/synod}; nodes may share it
+     * @param username user of the journal's database, who creates and uses the tables {@code synod_journal_*}
+     * @param password password of {@code username}
+     * @param onFailover {@code stop}: the node does not start if a standby of its database was promoted, since it may
      *     lack votes; {@code continue}: it starts, which is safe only if the standbys are synchronous
      */
     public record Journal(
