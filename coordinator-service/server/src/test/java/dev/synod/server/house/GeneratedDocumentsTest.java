@@ -96,10 +96,10 @@ class GeneratedDocumentsTest {
     }
 
     @Test
-    void eachAnnotationSaysWhatItDoesNotProtect() throws IOException {
+    void eachAnnotationHasAnExampleAndSaysWhatItDoesNotProtect() throws IOException {
         for (var name : ANNOTATIONS) {
             var source = sources(STARTER + "java/dev/synod/spring/", "/" + name + ".java").getFirst();
-            assertThat(Javadoc.of(source, types(source).getFirst())).as(name).contains("It does not protect ");
+            assertThat(Javadoc.of(source, types(source).getFirst())).as(name).contains("<pre>", "It does not protect ");
         }
     }
 
@@ -223,6 +223,7 @@ class GeneratedDocumentsTest {
 
     private static String defaultOf(VariableTree component) {
         return annotation(component.getModifiers().getAnnotations(), "DefaultValue")
+                .filter(value -> !value.isEmpty())
                 .map(value -> "`" + value + "`")
                 .orElse("");
     }
