@@ -25,6 +25,10 @@ import org.springframework.core.annotation.AliasFor;
  * a suspending function, it is held until that has ended: see {@code docs/reactive.md}. A parameter of type
  * {@link HeldLock} receives the lock.
  *
+ * <p>A cancelled call keeps the lock until its code has stopped: a coroutine with its {@code finally} blocks, and
+ * blocking steps on Reactor's schedulers. The caller does not wait for that. Code that another library's thread has
+ * begun is not seen, such as a callback of an HTTP client, or a {@code Flow} after it has suspended.
+ *
  * <p>Calls inside the method, and later calls in the same transaction, share the lock. As with any reentrant lock, that
  * includes callbacks which the method runs in its thread. So complete a future after the method has returned.
  *

@@ -51,7 +51,19 @@ public final class MariaDb implements ExecutionCondition {
         var folder = Files.createTempDirectory("mariadb");
         var log = folder.resolve("log").toFile();
         int port = TestSocketUtils.findAvailableTcpPort();
-        var server = new ProcessBuilder(
+        var server = server(folder, port).redirectOutput(log).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            server.destroyForcibly().onExit().join();
+            FileSystemUtils.deleteRecursively(folder.toFile());
+        }));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(log).content().contains("ready for connections"));
+        return "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true";
+    }
+
+    /** The command that starts a server. */
+    static ProcessBuilder server(Path folder, int port) {
+        return new ProcessBuilder(
                         PROGRAM.orElseThrow().toString(),
                         "--no-defaults",
                         "--user=" + System.getProperty("user.name"),
@@ -62,16 +74,7 @@ public final class MariaDb implements ExecutionCondition {
                         "--port=" + port,
                         "--skip-grant-tables",
                         "--loose-innodb-snapshot-isolation=OFF") // as in MySQL
-                .redirectErrorStream(true)
-                .redirectOutput(log)
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            server.destroyForcibly().onExit().join();
-            FileSystemUtils.deleteRecursively(folder.toFile());
-        }));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(log).content().contains("ready for connections"));
-        return "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true";
+                .redirectErrorStream(true);
     }
 
     public static String url() {
