@@ -72,8 +72,9 @@ public final class SynodFenceAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static DefaultPointcutAdvisor synodFenceInsideAdvisor(
-            ConfigurableListableBeanFactory beans) {
-        UnaryOperator<String> inNamespace = name -> name;
+            ConfigurableListableBeanFactory beans, ObjectProvider<SynodProperties> properties, Environment settings) {
+        UnaryOperator<String> inNamespace = name ->
+                properties.stream().map(one -> one.naming(settings).job(name)).findFirst().orElse(name);
         return advisor(
                 FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans), inNamespace),
                 Ordered.LOWEST_PRECEDENCE);

@@ -118,6 +118,9 @@ class FencedStartTest {
     @Test
     void theyMayHaveOneNameIfTheirRowsDiffer() {
         withLock().withBean(Apart.class).run(context -> assertThat(context).hasNotFailed());
+        withLock().withBean(Leading.class)
+                .withPropertyValues("synod.client.namespace=shop")
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     private ApplicationContextRunner withLock() {
