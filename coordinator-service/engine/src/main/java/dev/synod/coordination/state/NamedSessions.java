@@ -113,13 +113,10 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
      * its expiry or an operator frees them.
      */
     Optional<Outcome> ofBackup(Command command, Transition transition) {
-        if (!sessions.hasAnyOfBackup() || command instanceof Command.ByCaller || transition.isForced()) {
+        // A hold with an end time is asked for again in the name of its session, also when that has ended.
+        boolean mayBeOfBackup = sessions.hasAnyOfBackup() || command instanceof Command.AcquireTimed;
+        if (!mayBeOfBackup || command instanceof Command.ByCaller || transition.isForced()) {
             return Optional.empty();
-        }
-        if (command instanceof Command.ShortenHold
-                || (command instanceof Command.Release release
-                        && locks.timed().has(new HoldKey(release.lock(), release.hold())))) {
-            return Optional.empty(); // a hold with an end time does not depend on its session
         }
         if (command instanceof Command.ShortenHold
                 || (command instanceof Command.Release release
@@ -127,7 +124,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             return Optional.empty(); // no session's end frees a hold with an end time, so its holder must be able to
         }
         return by(command).map(SessionEntry::id).filter(sessions::isOfBackup).map(session -> {
-            if (command instanceof Command.FinishRun) {
+            if (command instanceof Command.FinishRun || command instanceof Command.AbandonRun) {
                 return new Outcome.StaleToken(Optional.empty());
             }
             boolean ends = command instanceof Command.CloseSession

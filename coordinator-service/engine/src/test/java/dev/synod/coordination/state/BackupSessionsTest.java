@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.RunView.Verdict;
 import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
@@ -68,6 +70,33 @@ class BackupSessionsTest {
         play.say(new Command.ShortenHold(mail, hold, Optional.empty(), Duration.ZERO));
 
         assertThat(List.of(play.holders("ledger"), play.holders("mail"))).containsOnly(List.of());
+    }
+
+    @Test
+    void aHoldWithAnEndTimeIsNotConfirmedAfterItsSessionHasExpired() {
+        var acquire = new Command.AcquireTimed(LEDGER, new HoldName("a"), old, Duration.ofHours(1));
+        play.say(acquire);
+        play.beginCluster(500);
+        assertThat(play.say(acquire)).isEqualTo(new Outcome.SessionOfBackup(old));
+
+        play.expire(old);
+
+        assertThat(play.say(acquire)).isEqualTo(new Outcome.SessionOfBackup(old));
+        assertThat(play.holders("ledger")).containsExactly("a");
+    }
+
+    @Test
+    void theTokenOfTheirRunIsStaleForEachOutcome() {
+        var job = new JobName("settle");
+        var claim = new Command.ClaimRun(job, play.now(), old, "old", 3, Command.Overlap.ALLOWED);
+        var token = ((Outcome.RunFound) play.say(claim)).run().token();
+        play.beginCluster(500);
+
+        var outcomes = List.of(
+                play.say(new Command.FinishRun(job, claim.firing(), token, Verdict.SUCCEEDED, Optional.empty())),
+                play.say(new Command.AbandonRun(job, claim.firing(), token)));
+
+        assertThat(outcomes).containsOnly(new Outcome.StaleToken(Optional.empty()));
     }
 
     @Test
