@@ -32,9 +32,9 @@ public final class StaleFencingTokenException extends NonTransientDataAccessExce
                 fencingToken,
                 currentFencingToken(),
                 ". As far as this process knows, it still has its lock, lead or run. If several locks, elections or"
-                        + " jobs use this guard row, give each its own name with @Fenced(\"...\"). If the cluster is"
-                        + " new, its clock was behind that of the one before: take a snapshot, and restore it with"
-                        + " --above and the row's token");
+                        + " jobs use this guard row, give each its own name with @Fenced(\"...\"). If the row is from"
+                        + " embedded mode or another cluster that began later than this one, or whose clock was ahead:"
+                        + " take a snapshot, and restore it with --above and the row's token");
         explained.initCause(getCause());
         return explained;
     }

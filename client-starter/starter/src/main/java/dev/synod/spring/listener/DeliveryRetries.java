@@ -64,9 +64,9 @@ final class DeliveryRetries {
         } else if (failed instanceof StaleReaderException) {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
-                            + " cluster is new, its clock was behind that of the one before: set token and passed of"
-                            + " its row in synod_cursor to 0 now. Once the cluster's tokens are larger, a reader would"
-                            + " skip events",
+                            + " row is from embedded mode or another cluster that began later than this one, or whose"
+                            + " clock was ahead: set token and passed of its row in synod_cursor to 0 now. Once the"
+                            + " cluster's tokens are larger, a reader would skip events",
                     listener.name(), delay, failed);
         } else if (failed instanceof CursorChangedException) {
             LOG.warn(
