@@ -14,6 +14,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
 import dev.synod.api.UseNamesRequest;
+import dev.synod.api.Vacancy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -335,6 +336,13 @@ public abstract class SynodClientContract extends EventsContract {
             refused(ProblemType.NO_SUCH_CANDIDATE, () -> client().transferLead(election, "nobody"));
         }
 
+        @Test
+        void aFirstLeaderFollowsNoDeadOne() {
+            var led = leads("a");
+
+            assertThat(client().vacancy(election)).isEqualTo(new Vacancy(led.position(), Optional.empty()));
+        }
+
         private Election leads(String candidate) {
             stand(election, candidate, session(candidate));
             return client().election(election, 0, Duration.ZERO);
@@ -389,6 +397,17 @@ public abstract class SynodClientContract extends EventsContract {
 
             finish(run.fencingToken(), "succeeded");
             assertThat(client().run(job, FIRING).map(Run::state)).contains(Run.State.succeeded);
+        }
+
+        @Test
+        void aRunThatIsGivenBackIsRepeatable() {
+            var run = claim(session("a"));
+            assertThat(client().repeatableRuns(job, 0, Duration.ZERO).runs()).isEmpty();
+
+            var abandoned = finish(run.fencingToken(), "abandoned");
+
+            assertThat(client().repeatableRuns(job, 0, Duration.ofSeconds(30)).runs()).containsExactly(abandoned);
+            assertThat(claim(session("b")).attempt()).isEqualTo(2);
         }
 
         @Test
