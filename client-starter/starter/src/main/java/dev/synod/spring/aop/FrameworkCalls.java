@@ -20,6 +20,11 @@ final class FrameworkCalls {
             "org.springframework.graphql.data.method.annotation.SchemaMapping",
             "jakarta.ws.rs.HttpMethod");
 
+    /** The parameter of a handler that a {@code RouterFunction} calls. */
+    private static final List<String> ROUTED_REQUESTS = List.of(
+            "org.springframework.web.servlet.function.ServerRequest",
+            "org.springframework.web.reactive.function.server.ServerRequest");
+
     /** The first is on the annotations of JMS, Kafka, RabbitMQ, Pulsar and SQS. */
     private static final List<String> OF_MESSAGES = List.of(
             "org.springframework.messaging.handler.annotation.MessageMapping",
@@ -62,7 +67,7 @@ final class FrameworkCalls {
                                     : "Set otherwise = FAIL, so that the message is delivered again.")
                             + " If you mean to drop such messages, do it in a fallback: otherwise = FALL_BACK.");
         }
-        if (written != Otherwise.SKIP || !has(method, OF_REQUESTS)) {
+        if (written != Otherwise.SKIP || !answersRequests(method)) {
             return written;
         }
         requireNoScheduledRequest(method);
@@ -77,6 +82,11 @@ final class FrameworkCalls {
                     "answers web requests and is @Scheduled, so a request that is skipped would look like a success",
                     "Give the request a method of its own. Jobs.runNow starts a job, and says whether it ran.");
         }
+    }
+
+    private static boolean answersRequests(Method method) {
+        return has(method, OF_REQUESTS)
+                || (method.getParameterCount() == 1 && CallEnd.isAny(method.getParameterTypes()[0], ROUTED_REQUESTS));
     }
 
     private static boolean isListener(Method method, Class<?> target) {

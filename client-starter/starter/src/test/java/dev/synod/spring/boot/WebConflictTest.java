@@ -21,6 +21,7 @@ import org.springframework.boot.test.context.runner.AbstractApplicationContextRu
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -34,6 +35,10 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.reactive.config.EnableWebFlux;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerRequest;
+import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 import reactor.core.publisher.Mono;
 
@@ -68,7 +73,9 @@ class WebConflictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/skipped, 409", "/stale, 409", "/lost, 409", "/led, 503", "/led-mono, 503", "/no-majority, 503"})
+    @CsvSource({
+        "/skipped, 409", "/stale, 409", "/lost, 409", "/led, 503", "/led-mono, 503", "/route, 503", "/no-majority, 503"
+    })
     void aRequestThatWasNotDoneIsNoSuccessAndNoDefect(String path, int status) {
         Check check = answer -> answer.expectStatus().isEqualTo(status)
                 .expectBody(String.class)
@@ -108,11 +115,25 @@ class WebConflictTest {
 
     @Configuration(proxyBeanMethods = false)
     @EnableWebMvc
-    static class Servlets {}
+    static class Servlets {
+
+        @Bean
+        org.springframework.web.servlet.function.RouterFunction<?> route(Accounts accounts) {
+            return org.springframework.web.servlet.function.RouterFunctions.route()
+                    .GET("/route", accounts::routedByServlet)
+                    .build();
+        }
+    }
 
     @Configuration(proxyBeanMethods = false)
     @EnableWebFlux
-    static class Flux {}
+    static class Flux {
+
+        @Bean
+        RouterFunction<?> route(Accounts accounts) {
+            return RouterFunctions.route().GET("/route", accounts::routed).build();
+        }
+    }
 
     @RestControllerAdvice
     static class OwnAnswer {
@@ -143,6 +164,17 @@ class WebConflictTest {
         @LeaderOnly("anna")
         public Mono<String> ledMono() {
             return Mono.just("done");
+        }
+
+        @LeaderOnly("anna")
+        public Mono<ServerResponse> routed(ServerRequest request) {
+            return ServerResponse.ok().build();
+        }
+
+        @LeaderOnly("anna")
+        public org.springframework.web.servlet.function.ServerResponse routedByServlet(
+                org.springframework.web.servlet.function.ServerRequest request) {
+            return org.springframework.web.servlet.function.ServerResponse.ok().build();
         }
 
         @GetMapping("/stale")
