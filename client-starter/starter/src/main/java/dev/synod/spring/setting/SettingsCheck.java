@@ -36,8 +36,12 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             SynodListenerProperties.class);
 
     /** Those without a record, or with one that cannot be loaded in an application without a database. */
-    private static final List<String> OTHERS =
-            List.of("enabled", "schema", "fence.filter", "fence.initialize", "cursor.initialize");
+    private static final Map<String, Class<?>> OTHERS = Map.of(
+            "enabled", boolean.class,
+            "schema", String.class,
+            "fence.filter", boolean.class,
+            "fence.initialize", String.class,
+            "cursor.initialize", String.class);
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -52,6 +56,11 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             new SettingNames("synod.client", types, sources).refuseUnknown();
             var tidied = SettingValues.tidied(
                     types, name -> Optional.ofNullable(binder.bind(name, String.class).orElse(null)));
+            types.forEach((name, type) -> {
+                if (type == boolean.class) {
+                    respelled(name, binder).ifPresent(text -> tidied.put(name, text));
+                }
+            });
             if (!tidied.isEmpty()) {
                 environment.getPropertySources().addFirst(new MapPropertySource("synod-tidied", tidied));
             }
@@ -62,13 +71,22 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
         }
     }
 
+    /** The binder takes yes, on and 1 for true, but a condition of Spring Boot would take them for false. */
+    private static Optional<String> respelled(String name, Binder binder) {
+        return Optional.ofNullable(binder.bind(name, Boolean.class).orElse(null))
+                .map(String::valueOf)
+                .filter(meant -> !meant.equals(binder.bind(name, String.class).get()));
+    }
+
     /** All settings of the starter. */
     static Map<String, Class<?>> types() {
         var types = new TreeMap<String, Class<?>>();
-        OTHERS.forEach(name -> types.put("synod.client." + name, String.class));
+        OTHERS.forEach((name, type) -> types.put("synod.client." + name, type));
         for (var group : GROUPS) {
             types.putAll(SettingNames.typesOf(group.getAnnotation(ConfigurationProperties.class).value(), group));
         }
+        // A wrong path stops the start where the file is read. A test, or an instance without a token, needs none.
+        types.put("synod.client.token-file", String.class);
         return types;
     }
 

@@ -2,6 +2,7 @@ package dev.synod.spring.setting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.boot.InvalidSettingException;
@@ -19,6 +20,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
@@ -94,6 +96,7 @@ class SettingsCheckTest {
         "'synod:|  client:|ttl: 20s', ttl",
         "'synod:|  client.mode: embedded|client:|  ttl: 20s', client.ttl",
         "'spring:|  synod:|    client:|      ttl: 20s', spring.synod.client.ttl",
+        "'synod:|  ttl: ${SYNOD_TTL:20s}', synod.ttl",
         "'synod.client.tll: 20s', synod.client.tll"
     })
     void aMisplacedLineIsRefused(String lines, String name) {
@@ -127,7 +130,34 @@ class SettingsCheckTest {
         assertThat(read("synod.client.drain-timeout: 0", Map.of()).drainTimeout()).isZero();
     }
 
+    /** Spring's conditions compare the text with "true", although its binder takes more. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "yes, true", "'ON ', true", "0, false"})
+    void aSwitchIsReadAsTheBinderReadsIt(String written, String meant) throws IOException {
+        var settings = checked("", Map.of("SYNOD_CLIENT_FENCE_FILTER", written, "SYNOD_CLIENT_CONTEXT_KAFKA", written));
+
+        assertThat(settings.getProperty("synod.client.fence.filter")).isEqualTo(meant);
+        assertThat(settings.getProperty("synod.client.context.kafka")).isEqualTo(meant);
+    }
+
+    @Test
+    void aSwitchThatIsNeitherOnNorOffIsRefused() {
+        assertThatThrownBy(() -> read("synod.client.context.enabled: ture", Map.of()))
+                .hasMessageContaining("synod.client.context.enabled");
+    }
+
+    @Test
+    void aTokenFileMayBeLeftToTheDeployment() throws IOException {
+        assertThat(read("synod.client.token-file: ${TOKEN_FILE:}", Map.of()).tokenFile()).isNull();
+        assertThatNoException()
+                .isThrownBy(() -> checked("synod.client: {enabled: false, token-file: '${TOKEN_FILE}'}", Map.of()));
+    }
+
     private static SynodProperties read(String yaml, Map<String, String> variables) throws IOException {
+        return Binder.get(checked(yaml, variables)).bindOrCreate("synod.client", SynodProperties.class);
+    }
+
+    private static Environment checked(String yaml, Map<String, String> variables) throws IOException {
         try (var context = new GenericApplicationContext()) {
             var sources = context.getEnvironment().getPropertySources();
             var name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
@@ -135,7 +165,7 @@ class SettingsCheckTest {
             new YamlPropertySourceLoader().load("yaml", new ByteArrayResource(yaml.getBytes(UTF_8)))
                     .forEach(sources::addLast);
             new SettingsCheck().initialize(context);
-            return Binder.get(context.getEnvironment()).bindOrCreate("synod.client", SynodProperties.class);
+            return context.getEnvironment();
         }
     }
 }

@@ -86,12 +86,13 @@ public final class SettingNames {
         }
     }
 
-    /** Whether a placeholder in some value has this name. */
+    /** Whether a placeholder in the value of another name has this name. */
     public boolean isReferredTo(String written) {
         var letters = Spelling.letters(written);
         return sources.stream()
-                .flatMap(source -> source.values().values().stream())
-                .flatMap(value -> Stream.of(value.split("\\$\\{", -1)).skip(1))
+                .flatMap(source -> source.values().entrySet().stream())
+                .filter(other -> !other.getKey().equals(written))
+                .flatMap(other -> Stream.of(other.getValue().split("\\$\\{", -1)).skip(1))
                 .anyMatch(rest -> Spelling.letters(rest.split("[:}]", 2)[0]).equals(letters));
     }
 
