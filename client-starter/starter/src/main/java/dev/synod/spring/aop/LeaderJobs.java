@@ -1,7 +1,6 @@
 package dev.synod.spring.aop;
 
 import dev.synod.client.Leadership;
-import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -32,7 +30,7 @@ final class LeaderJobs implements MethodGuardFactory {
     private final LeaderOnlyGuardFactory leaders;
     private final OncePerClusterGuardFactory jobs;
     private final ScheduleReader schedules;
-    private final Supplier<SynodClient> client;
+    private final SynodAdvisors.Ports ports;
     private final Map<BeanMethod, MethodGuard> guards = new ConcurrentHashMap<>();
 
     /** By the job's name. A newer instance of a bean, in a scope such as refresh, replaces the one before. */
@@ -42,10 +40,10 @@ final class LeaderJobs implements MethodGuardFactory {
             LeaderOnlyGuardFactory leaders,
             OncePerClusterGuardFactory jobs,
             AnnotationTexts texts,
-            Supplier<SynodClient> client) {
+            SynodAdvisors.Ports ports) {
         this.leaders = leaders;
         this.jobs = jobs;
-        this.client = client;
+        this.ports = ports;
         schedules = new ScheduleReader(texts);
     }
 
@@ -108,14 +106,15 @@ final class LeaderJobs implements MethodGuardFactory {
     private void lookBack(String name, Leadership lead) {
         var job = byJob.get(name);
         if (job != null && job.cron().isPresent() && lead.isValid()) {
-            jobs.context().threads().execute(() -> lookBack(name, lead, job.cron().get(), job.missed()));
+            // Not in the jobs' threads: a shutdown waits for those, but need not wait for this question.
+            ports.threads().execute(() -> lookBack(name, lead, job.cron().get(), job.missed()));
         }
     }
 
     private void lookBack(String name, Leadership lead, Schedule.Cron cron, MissedFiring missed) {
         var context = jobs.context();
         try {
-            var vacancy = client.get().vacancy(lead.name());
+            var vacancy = ports.client().get().vacancy(lead.name());
             vacancy.since()
                     .filter(since -> vacancy.position() == lead.fencingToken())
                     .flatMap(since -> cron.between(since, context.clock().instant()))

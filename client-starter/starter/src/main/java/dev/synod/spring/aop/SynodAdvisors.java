@@ -55,7 +55,7 @@ public final class SynodAdvisors {
                 new ScheduledRunGuard.Context(
                         ports.runs(), ports.session(), ports.timers(), ports.clock(), running, threads),
                 texts);
-        leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports.client());
+        leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports);
         var context = new LockSource.Context(locks, running, texts, threads);
         interceptors = Map.of(
                 LeaderOnly.class,
