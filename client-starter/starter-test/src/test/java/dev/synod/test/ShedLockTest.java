@@ -288,7 +288,7 @@ class ShedLockTest {
         lock.unlock();
     }
 
-    /** ShedLock#8, #231: short tasks ran on every node one after the other, and so did nodes with different clocks. */
+    /** Otherwise a short task would run at each instance, one after the other, if their clocks differ. */
     @Test
     void aShortTaskKeepsItForAtLeastAsLongAsIsSaid() {
         locked(HALF_A_DAY, SECOND.multipliedBy(30)).unlock();

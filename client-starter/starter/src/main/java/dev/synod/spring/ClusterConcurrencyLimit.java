@@ -20,16 +20,16 @@ import org.springframework.core.annotation.AliasFor;
  * }</pre>
  *
  * <p>All methods with the same name share one limit, and calls inside such a call count as one. Spring's own
- * {@code @ConcurrencyLimit} counts the calls of one process.
+ * {@code @ConcurrencyLimit} counts the calls of one instance.
  *
  * <p>A call counts until its work has ended: with a stage, a future or a publisher, until that is complete, and in a
- * transaction of the caller, until that has ended too. If a process dies, its calls count until its session expires. A
+ * transaction of the caller, until that has ended too. The calls of a dead instance count until its session expires. A
  * call outside a transaction returns its idle database connection before it waits.
  *
- * <p>If a deployment changes the limit, the old one applies to all processes until no such call works for a moment. If
+ * <p>If a deployment changes the limit, the old one applies to all instances until no such call works for a moment. If
  * there is always one, change the name together with the limit: until the deployment is over, both count separately.
  *
- * <p>It does not protect data: several calls work at the same time. And if a process pauses for longer than its
+ * <p>It does not protect data: several calls work at the same time. And if an instance pauses for longer than its
  * session's TTL, others take its place. When it wakes up, more calls work than the limit allows.
  */
 @Documented
@@ -44,7 +44,7 @@ public @interface ClusterConcurrencyLimit {
 
     /**
      * Name of the limit, with placeholders, beans and SpEL over the parameters as in {@link DistributedLock#name}. Its
-     * lock has this name behind {@code limit.}, which counts for the rights of the process.
+     * lock has this name behind {@code limit.}, which counts for the rights of the instance.
      */
     @AliasFor("value")
     String name() default "";

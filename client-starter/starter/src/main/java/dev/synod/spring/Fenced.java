@@ -33,7 +33,7 @@ import java.lang.annotation.Target;
  *
  * <p>Best put it on the method that begins the transaction. If it joins that of a caller, a new token is stored in that
  * transaction, which must not be read-only, and with REPEATABLE READ must not have read yet. The next holder then waits
- * until it ends, even if this process is paused. So let the database end idle transactions:
+ * until it ends, even if this instance is paused. So let the database end idle transactions:
  * {@code idle_in_transaction_session_timeout}. Other threads with the same token wait too, so call fenced methods in
  * the same order everywhere. After a rollback, the holder before can still commit.
  *

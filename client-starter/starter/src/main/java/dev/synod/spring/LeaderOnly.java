@@ -51,12 +51,12 @@ public @interface LeaderOnly {
      */
     String value();
 
-    /** What a call does if this process is not the leader. Default: nothing, the call is skipped. */
+    /** What a call does if this instance is not the leader. Default: nothing, the call is skipped. */
     Otherwise otherwise() default Otherwise.SKIP;
 
     /** The method to call with {@link Otherwise#FALL_BACK}: in the same class, with the same parameters. */
     String fallback() default "";
 
-    /** What happens to a running call if this process loses the lead. Default: the call continues. */
+    /** What happens to a running call if this instance loses the lead. Default: the call continues. */
     WhenLost whenLost() default WhenLost.FENCE_ONLY;
 }

@@ -23,9 +23,9 @@ import java.lang.annotation.Target;
  * firings follow from the expression and its zone. With {@code fixedRate}, they are the multiples of the rate since
  * 1970, whatever the initial delay. {@code fixedDelay} has no such times, so the application does not start with it.
  *
- * <p>If the process dies during a run, another process repeats it. A run that throws has failed and is not repeated.
+ * <p>If the instance dies during a run, another instance repeats it. A run that throws has failed and is not repeated.
  * If Synod was away at some firings, the newest of them runs when it is back. Nobody makes up for a firing at which no
- * process was running.
+ * instance was running.
  *
  * <p>If this method itself is {@code @Transactional} and {@link Fenced}, a firing commits once. Its transaction also
  * writes a row into the table {@code synod_firing}. A repeated run finds that row, and succeeds without calling the
@@ -49,14 +49,14 @@ public @interface OncePerCluster {
      */
     String value() default "";
 
-    /** How many times a firing is started in all if the processes that run it die, 1 to 1,000. Default: 3. */
+    /** How many times a firing is started in all if the instances that run it die, 1 to 1,000. Default: 3. */
     int maxAttempts() default 3;
 
     /**
-     * Whether a run may begin while another run of the job is still at work, here or in another process. Default: no;
-     * the firing is left out then, as in a single process.
+     * Whether a run may begin while another run of the job is still at work, here or in another instance. Default: no;
+     * the firing is left out then, as in a single instance.
      *
-     * <p>If a process dies, no run begins until its session has ended. Under {@link Fenced}, a newer run keeps older
+     * <p>If an instance dies, no run begins until its session has ended. Under {@link Fenced}, a newer run keeps older
      * ones with the same guard row from committing.
      */
     boolean overlap() default false;

@@ -2,7 +2,7 @@ package dev.synod.spring;
 
 import dev.synod.client.LockUnavailableException;
 
-/** What a call does if it may not run in this process now, because another process leads or holds the lock. */
+/** What a call does if it may not run in this instance now, because another instance leads or holds the lock. */
 public enum Otherwise {
     /**
      * It does nothing. It returns null, an empty Optional, or a stage or publisher that completes without a value. In

@@ -1,7 +1,7 @@
 package dev.synod.spring;
 
 /**
- * What happens to a running call if its process loses the lead or the lock, or if the call outlasts the drain timeout
+ * What happens to a running call if its instance loses the lead or the lock, or if the call outlasts the drain timeout
  * of a shutdown.
  */
 public enum WhenLost {

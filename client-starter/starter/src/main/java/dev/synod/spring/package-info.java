@@ -1,5 +1,5 @@
 /**
- * The annotations for an application's methods: which process may run them, when, and how often.
+ * The annotations for an application's methods: which instance may run them, when, and how often.
  *
  * <p>Door: {@link LeaderOnly}, {@link DistributedLock}, {@link OncePerCluster}, {@link Fenced}, {@link CausalEvent},
  * {@link CausalListener}. Imports: Spring's hints for native images.

@@ -1,5 +1,5 @@
 /**
- * The REST client. It repeats a request with the same ids if that can settle it, at any coordinator that answers.
+ * The REST client. It repeats a request with the same ids if that can settle it, at any node that answers.
  *
  * <p>Door: {@link RestSynodClient}. Imports: {@code client}, {@code api}, Jackson, Resilience4j.
  *

@@ -18,17 +18,17 @@ import org.springframework.core.env.Environment;
 /**
  * Settings of the Synod client.
  *
- * @param mode Where the coordinator runs.
+ * @param mode Where the cluster runs.
  * @param endpoints Nodes of one cluster, as URLs or as host:port, which means https if there is an ssl-bundle.
  *     Requests go to the first. If one does not answer, they go to the next, and stay there.
- * @param process Name of this process in sessions. If not set: spring.application.name, the host name
+ * @param process Name of this instance in sessions. If not set: spring.application.name, the host name
  *     and the process id.
- * @param ttl How long the cluster keeps this process's session, and its locks and leads, without hearing from it.
+ * @param ttl How long the cluster keeps this instance's session, and its locks and leads, without hearing from it.
  *     Between 1s and 24h.
- * @param start What the application does at start-up if no coordinator answers.
+ * @param start What the application does at start-up if no node answers.
  * @param startTimeout How long the start-up waits for a session, unless "start" is "lazy". Also how long the
  *     first locks wait for the first attempt to open it, even if their own wait is shorter.
- * @param token Token that identifies this application to the coordinator. Prefer a file: see token-file.
+ * @param token Token that identifies this application to the cluster. Prefer a file: see token-file.
  * @param tokenFile File with the token. It is read again for each request, so it can be replaced at any time. While it
  *     holds no valid token, the last one is used.
  * @param sslBundle Name of the SSL bundle for https: the certificates to trust and, optionally, this application's own.
@@ -180,9 +180,9 @@ public record SynodProperties(
         return "synod.client of " + mode + " at " + endpoints;
     }
 
-    /** Where the coordinator runs. */
+    /** Where the cluster runs. */
     public enum Mode {
-        /** In a process of its own, at the addresses in synod.client.endpoints. */
+        /** Outside the application: the nodes at the addresses in synod.client.endpoints. */
         SIDECAR,
         /** In the application's own JVM, as a cluster of one node in memory: for development and tests. */
         EMBEDDED,

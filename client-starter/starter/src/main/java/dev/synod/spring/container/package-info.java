@@ -1,5 +1,5 @@
 /**
- * Connects an application to a coordinator in a container that a test or Docker Compose starts.
+ * Connects an application to a node in a container that a test or Docker Compose starts.
  *
  * <p>Door: {@link SynodContainer}, with Boot's {@code @ServiceConnection}. Imports: {@code spring.boot}; and, if
  * present, Testcontainers and Boot's modules for it and for Docker Compose.

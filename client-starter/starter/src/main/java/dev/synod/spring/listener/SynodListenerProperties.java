@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param cursor Where the position of each listener is stored.
  * @param commitInterval How long a listener that is behind begins calls before it moves its cursor in the cluster. If
- *     its process dies, these calls are repeated. With 0s, only one is, but the listener is no faster than one
+ *     its instance dies, these calls are repeated. With 0s, only one is, but the listener is no faster than one
  *     publishing thread.
  * @param retryDelay Delay before a failed event is delivered again. It doubles after each further failure.
  * @param longestRetryDelay Longest delay between two deliveries of a failed event.
@@ -46,7 +46,7 @@ public record SynodListenerProperties(
 
     /** Where a cursor is stored. */
     public enum Place {
-        /** In the cluster. An event is delivered again if the process dies before it has moved the cursor. */
+        /** In the cluster. An event is delivered again if the instance dies before it has moved the cursor. */
         CLUSTER,
         /** In the application's database, in the listener's transaction. Its writes there happen exactly once. */
         DATABASE

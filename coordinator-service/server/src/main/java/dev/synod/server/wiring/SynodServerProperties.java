@@ -56,8 +56,9 @@ public record SynodServerProperties(
     /**
      * Connections between nodes.
      *
-     * @param port default: the port of this node's entry in the members, else 7172
-     * @param address default: loopback if this node's entry in the members is on loopback, else all addresses
+     * @param port the port for other nodes. Default: that of this node's entry in the members, else 7172
+     * @param address where it listens for other nodes. Default: loopback if this node's entry in the members is on
+     *     loopback, else all addresses
      * @param advertised {@code host:port} at which other nodes reach this one, if it is not in the members. A node that
      *     joins needs it; an observer needs it if other observers should learn from it
      * @param sslBundle name of a bundle under {@code spring.ssl.bundle}, for TLS between nodes. Each node needs a
@@ -89,8 +90,8 @@ public record SynodServerProperties(
      * How many of its newest events a topic keeps. The limits apply to the whole cluster: set them to the same values
      * at all nodes.
      *
-     * @param perTopic maximum number of events in a topic; 10,000 if neither is set
-     * @param bytesPerTopic maximum size of a topic's events; 16 MiB if neither is set
+     * @param perTopic maximum number of events in a topic; the same at all nodes. Default: 10,000
+     * @param bytesPerTopic maximum size of a topic's events; the same at all nodes. Default: 16 MiB
      */
     public record Events(@Nullable Integer perTopic, @Nullable DataSize bytesPerTopic) {}
 

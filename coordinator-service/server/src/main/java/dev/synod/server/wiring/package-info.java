@@ -1,5 +1,5 @@
 /**
- * Builds an instance from its settings: checks them, opens the journal, starts the node, then the web server.
+ * Builds a server from its settings: checks them, opens the journal, starts the node, then the web server.
  *
  * <p>Door: {@link ServerLauncher}. Imports: every other package of the server; nothing imports this one but the process
  * itself.

@@ -1,5 +1,5 @@
 /**
- * The HTTP clients that the command line uses to talk to an instance.
+ * The HTTP clients that the command line uses to talk to a node.
  *
  * <p>Door: {@link InstanceClient}. Imports: {@code java.net}, Jackson, picocli.
  *

@@ -1,5 +1,5 @@
 /**
- * The connections of the API's clients: who is admitted, and the short way of ordinary requests past Spring MVC.
+ * The connections of the API's clients: who is admitted, and the fast path of ordinary requests past Spring MVC.
  *
  * <p>Door: {@link WatchedProtocol}. Imports: {@code dev.synod.server.rest.http}, {@code dev.synod.server.ops},
  * {@code dev.synod.service}, {@code dev.synod.api}, Jackson, servlet, Tomcat and Spring MVC types.
