@@ -11,7 +11,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Runs the method while this process holds a lock of the cluster.
+ * Runs the method while this instance holds a lock of the cluster.
  *
  * <pre>{@code
  * @DistributedLock("account-#{#id}") @Transactional @Fenced
@@ -51,7 +51,7 @@ import org.springframework.core.annotation.AliasFor;
  * joins the finished transaction, and its writes may commit after the lock is released, or never.
  *
  * <p>It does not protect against a holder that pauses for longer than its session's TTL. It may wake up and write when
- * another process already has the lock. {@link Fenced} rejects such a write to the database. Other systems have to
+ * another instance already has the lock. {@link Fenced} rejects such a write to the database. Other systems have to
  * compare the fencing token themselves.
  */
 @Documented
@@ -69,7 +69,7 @@ public @interface DistributedLock {
      *
      * <p>The parameters may have any characters: if the result is not a valid name, its end is replaced by a digest. An
      * expression without a parameter is evaluated only once, at start-up. So pass the current tenant or date as a
-     * parameter; otherwise processes that start at different times may use different locks.
+     * parameter; otherwise instances that start at different times may use different locks.
      */
     @AliasFor("value")
     String name() default "";
@@ -90,7 +90,7 @@ public @interface DistributedLock {
     int permits() default 1;
 
     /**
-     * How long nobody else gets the lock after this process's session has expired, at most {@code 60s}. In this time,
+     * How long nobody else gets the lock after this instance's session has expired, at most {@code 60s}. In this time,
      * requests that it has already sent to a database can finish. Default: no delay.
      */
     String lockDelay() default "0s";
