@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,7 @@ class LargestRequestsTest {
 
     /** A snapshot takes three bytes for the first letter and two for the second. The heap takes two and one. */
     @ParameterizedTest
+    @Tag("long")
     @EnumSource
     void aWrittenStateTakesAtMostOneAndAHalfTimesWhatIsCounted(Kind kind) {
         var softly = new SoftAssertions();

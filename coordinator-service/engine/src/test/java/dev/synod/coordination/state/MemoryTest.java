@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ class MemoryTest {
 
     /** The real heap is measured in a process of its own, because other tests use this one's at the same time. */
     @Test
+    @Tag("long")
     @Timeout(240)
     void countsNoLessThanTheHeapThatItTakesAndNotMuchMore() throws IOException, InterruptedException {
         List<String> lines = run("-Xmx512m", HeapMeasurement.class, "5000");
@@ -53,6 +55,7 @@ class MemoryTest {
     }
 
     @Test
+    @Tag("long")
     @Timeout(240)
     void countsNoLessThanTheHeapThatTheLargestRequestsTake() throws IOException, InterruptedException {
         List<String> lines = run("-Xmx512m", LargestRequests.class);

@@ -12,6 +12,7 @@ import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.SessionId;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Does the state know for good which tasks have run once, and still run new ones? */
@@ -22,6 +23,11 @@ class OnceTasksTest {
     private Play play = new Play();
     private SessionId session = play.open("p");
 
+    @AfterEach
+    void theStateHasNoContradiction() {
+        play.coordination.check();
+    }
+
     private void begin(Quotas quotas, Rules rules) {
         play = new Play(quotas, rules);
         session = play.open("p");
@@ -29,10 +35,10 @@ class OnceTasksTest {
 
     private Outcome runAndDelete(String name, Instant firing, Verdict verdict) {
         var job = new JobName(name);
-        var claimed = play.say(new Command.ClaimRun(job, firing, session, "p", 3));
-        play.say(new Command.FinishRun(
+        var claimed = play.sayUnchecked(new Command.ClaimRun(job, firing, session, "p", 3));
+        play.sayUnchecked(new Command.FinishRun(
                 job, firing, FencingToken.grantedAt(play.position()), verdict, Optional.empty()));
-        play.say(new Command.DeleteJob(job));
+        play.sayUnchecked(new Command.DeleteJob(job));
         return claimed;
     }
 

@@ -52,12 +52,18 @@ final class Play {
     }
 
     Outcome say(Command command) {
+        Outcome outcome = sayUnchecked(command);
+        coordination.check();
+        return outcome;
+    }
+
+    /** For thousands of commands in a row: a check reads the whole state. */
+    Outcome sayUnchecked(Command command) {
         slot++;
         ApplyResult applied = coordination.apply(new Position(slot), now(), command, rules);
         grown = applied.changes().stream().filter(StateChange.TopicGrew.class::isInstance).toList();
         changes = applied.changes().stream().filter(change -> !grown.contains(change)).toList();
         context = applied.context();
-        coordination.check();
         return applied.outcome();
     }
 
