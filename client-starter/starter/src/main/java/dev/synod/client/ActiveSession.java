@@ -30,6 +30,12 @@ class ActiveSession {
     /** The requests with outcomes of runs that Synod has not confirmed. */
     private final Map<SessionLease, Runnable> outcomes = new ConcurrentHashMap<>();
 
+    /** Synod grants a run again to the session that has it. This set keeps a second thread from getting it. */
+    private final Set<SessionRuns.Named> claimed = ConcurrentHashMap.newKeySet();
+
+    /** The claims that may have succeeded after their callers gave up, each with the requests that undo that. */
+    private final Map<SessionRuns.Named, Runnable> unanswered = new ConcurrentHashMap<>();
+
     /** The leases that are over in this process, but under which work may still run. */
     private final Set<SessionLease> unfinished = new LinkedHashSet<>();
 
@@ -74,6 +80,14 @@ class ActiveSession {
 
     Map<SessionLease, Runnable> outcomes() {
         return outcomes;
+    }
+
+    Set<SessionRuns.Named> claimed() {
+        return claimed;
+    }
+
+    Map<SessionRuns.Named, Runnable> unanswered() {
+        return unanswered;
     }
 
     SessionClock clock() {
@@ -228,7 +242,7 @@ class ActiveSession {
             needed.addAll(delayed);
         }
         Predicate<String> isNeeded = name -> needed.stream().anyMatch(lease -> lease.restsOn(name));
-        var removals = new ArrayList<Runnable>();
+        var removals = new ArrayList<>(unanswered.values());
         if (!mayStillAcquire) {
             removals.addAll(late.releases(answer, client, isNeeded));
         }

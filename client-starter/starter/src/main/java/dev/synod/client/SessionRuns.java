@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,12 +37,6 @@ public final class SessionRuns implements Runs {
     private final Timers timers;
     private final Executor executor;
     private final SessionNames names;
-
-    /** Synod grants a run again to the session that has it. This set keeps a second thread from getting it. */
-    private final Set<Named> claimed = ConcurrentHashMap.newKeySet();
-
-    /** The claims of which an attempt got no answer. Such an attempt can succeed after its caller has given up. */
-    private final Set<Named> unanswered = ConcurrentHashMap.newKeySet();
 
     /** For each job, the first firing that has found no session since the last one was opened. */
     private final Map<String, Instant> firstMissed = new ConcurrentHashMap<>();
@@ -83,9 +76,7 @@ public final class SessionRuns implements Runs {
         active.requireOpen();
         names.useJob(active, claim.job(), schedule);
         var named = new Named(active.session(), names.naming().job(claim.job()), claim.firing());
-        claimed.removeIf(earlier -> !earlier.session.equals(active.session()));
-        unanswered.removeIf(earlier -> !earlier.session.equals(active.session()));
-        if (!claimed.add(named)) {
+        if (!active.claimed().add(named)) {
             if (active.outcomes().keySet().stream().anyMatch(run -> run instanceof Mine mine && mine.leaves(named))) {
                 throw new SynodException.Unavailable("Synod has not yet taken back the run of " + claim.job());
             }
@@ -98,7 +89,7 @@ public final class SessionRuns implements Runs {
             return answer;
         } finally {
             if (!isGranted) {
-                claimed.remove(named);
+                active.claimed().remove(named);
             }
         }
     }
@@ -119,23 +110,25 @@ public final class SessionRuns implements Runs {
     private Claim ask(ActiveSession active, Named named, ClaimOptions claim) {
         try {
             var run = settled(active, named, claim);
-            unanswered.remove(named);
+            active.unanswered().remove(named);
             var mine = new Mine(active, named, run);
             // Synod also answers with a run that this session has already finished.
             if (run.state() != Run.State.claimed) {
                 return denied(run.state().name());
             }
             if (!active.admit(mine)) {
+                noteUnanswered(active, named); // the session may be kept for other work
                 throw new SynodException.Unavailable(SESSION_LOST + claim.job());
             }
-            mine.onLost(() -> claimed.remove(named));
             return new Claim.Granted(mine);
         } catch (SynodException.Refused refused) {
             if (refused.followsUnknownOutcome()) {
                 noteUnanswered(active, named);
             }
             if (refused.type() == ProblemType.ALREADY_CLAIMED) {
-                return endLateRun(named, refused) ? ask(active, named, claim) : denied(named, refused.problem());
+                return endLateRun(active, named, refused)
+                        ? ask(active, named, claim)
+                        : denied(named, refused.problem());
             }
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
@@ -181,7 +174,7 @@ public final class SessionRuns implements Runs {
     }
 
     private void noteUnanswered(ActiveSession active, Named named) {
-        if (unanswered.add(named)) {
+        if (active.unanswered().putIfAbsent(named, () -> lookFor(active, named)) == null) {
             watchLater(active, named, MOST_WATCHES);
         }
     }
@@ -194,39 +187,44 @@ public final class SessionRuns implements Runs {
 
     /** This process may never claim the job again, for example because it no longer leads. */
     private void watch(ActiveSession active, Named late, int times) {
-        if (!active.isAlive() || !unanswered.contains(late)) {
+        if (!active.isAlive() || !active.unanswered().containsKey(late)) {
             return;
         }
         watchLater(active, late, times - 1);
-        SessionKeeper.removeQuietly(() -> client.run(late.job, late.firing).ifPresent(run -> {
+        SessionKeeper.removeQuietly(() -> lookFor(active, late));
+    }
+
+    /** Gives the run back if the session has got it. */
+    private void lookFor(ActiveSession active, Named late) {
+        client.run(late.job, late.firing).ifPresent(run -> {
             if (run.state() == Run.State.claimed) {
-                endLateRun(new Named(run.session(), late.job, late.firing), run.fencingToken());
+                endLateRun(active, new Named(run.session(), late.job, late.firing), run.fencingToken());
             } else if (run.state() != Run.State.abandoned) {
-                unanswered.remove(late);
+                active.unanswered().remove(late);
             }
-        }));
+        });
     }
 
     /** Ends the run that is in the way of a claim, if this session got it without knowing. Returns whether it did. */
-    private boolean endLateRun(Named wanted, SynodException.Refused refused) {
+    private boolean endLateRun(ActiveSession active, Named wanted, SynodException.Refused refused) {
         return Obstacle.of(refused.problem())
-                .filter(run -> endLateRun(new Named(run.session, wanted.job, run.firing), run.token))
+                .filter(run -> endLateRun(active, new Named(run.session, wanted.job, run.firing), run.token))
                 .isPresent();
     }
 
     /** Nobody works on such a run, and nobody could repeat it or begin the next until the session ends. */
-    private boolean endLateRun(Named late, long token) {
-        if (!unanswered.contains(late) || !claimed.add(late)) {
+    private boolean endLateRun(ActiveSession active, Named late, long token) {
+        if (!active.unanswered().containsKey(late) || !active.claimed().add(late)) {
             return false;
         }
         try {
             var outcome = new OutcomeRequest(Optional.of(token), Optional.of(ABANDONED), Optional.empty());
             client.finish(late.job, late.firing, outcome);
-            unanswered.remove(late);
+            active.unanswered().remove(late);
             LOG.warn("the run {} of {} is given back, since its claim got no answer", late.firing, late.job);
             return true;
         } finally {
-            claimed.remove(late);
+            active.claimed().remove(late);
         }
     }
 
@@ -266,7 +264,7 @@ public final class SessionRuns implements Runs {
         timers.await(over);
     }
 
-    private record Named(String session, String job, Instant firing) {}
+    record Named(String session, String job, Instant firing) {}
 
     private final class Mine extends SessionLease implements ClaimedRun {
 
@@ -401,7 +399,7 @@ public final class SessionRuns implements Runs {
         /** A second report of an abandoned run must not free the name, which the next attempt may have. */
         private void confirmed() {
             if (session().outcomes().remove(this) != null) {
-                claimed.remove(named);
+                session().claimed().remove(named);
             }
         }
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -447,6 +448,34 @@ class SessionRunsTest {
         timers.advance(Duration.ofSeconds(5));
 
         assertThat(client.asked).containsSubsequence("finish succeeded", "close s1");
+    }
+
+    /** As in a node that is paused for longer than the TTL. The run would be in the way of its job's next firings. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSessionThatIsKeptForOtherWorkGivesBackARunThatItGotTooLate(boolean isAnswered) {
+        client.runs.add(() -> run(Run.State.claimed));
+        var atWork = runs.claim("import", ScriptedClient.WHENEVER, 3).orElseThrow();
+        client.runs.add(() -> {
+            client.isSilent = true;
+            timers.advance(Duration.ofSeconds(20));
+            if (isAnswered) {
+                return run(Run.State.claimed);
+            }
+            throw new SynodException.UnknownOutcome("lost");
+        });
+        assertThatThrownBy(this::claim).isInstanceOf(SynodException.class);
+
+        client.isSilent = false;
+        client.runs.add(() -> run(Run.State.claimed));
+        client.runs.add(() -> run(Run.State.abandoned));
+        timers.advance(Duration.ofSeconds(5));
+
+        assertThat(client.asked).containsOnlyOnce("finish abandoned").doesNotContain("close s1");
+        client.runs.add(() -> run(Run.State.succeeded));
+        atWork.succeeded();
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(client.asked).endsWith("finish succeeded", "close s1");
     }
 
     /** Spring interrupts its tasks in the end, and closes their databases. A failed run would not be repeated. */
