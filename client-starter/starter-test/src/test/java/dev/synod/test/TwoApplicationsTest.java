@@ -308,6 +308,19 @@ class TwoApplicationsTest {
     }
 
     @Test
+    void theRecordsOfALeadersFiringsAreSharedWithItsElection(CapturedOutput output) {
+        var billing = start(Leader.class, "billing");
+        var invoicing = start(Leader.class, "invoicing", "synod.client.shared-names=cleanup");
+        timers.advance(MINUTE);
+
+        billing.context().getBean(Elections.class).stand("cleanup").withdraw();
+        timers.advance(MINUTE);
+
+        assertThat(List.of(billing.work().size(), invoicing.work().size())).containsExactly(1, 1);
+        assertThat(output).doesNotContain("the application billing uses it", "runs without a record");
+    }
+
+    @Test
     void anApplicationWithoutANameIsNotCompared() {
         var billing = start(Leader.class, "billing");
         var nameless = start(Leader.class, "");

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ public final class SessionNames {
     private final SessionKeeper keeper;
     private final Naming naming;
     private final AtomicBoolean isBegun = new AtomicBoolean();
+
+    /** The jobs that are not compared, because they belong to an election. */
+    private final Set<String> ofLeaders = ConcurrentHashMap.newKeySet();
 
     /** What is known of each name, by its kind and its name in the cluster. */
     private final Map<Kind, Map<String, Status>> known = new EnumMap<>(Kind.class);
@@ -82,6 +87,11 @@ public final class SessionNames {
         Stream.concat(jobs.stream().flatMap(this::ofJob), elections.stream().flatMap(this::ofElection))
                 .filter(this::hasRoom)
                 .forEach(use -> note(new Status(use, Optional.empty(), Optional.empty())));
+    }
+
+    /** Notes the jobs in which leaders record their firings. Their elections are compared, or shared, for them. */
+    public void leaveToElections(Collection<String> jobs) {
+        ofLeaders.addAll(jobs);
     }
 
     /**
@@ -160,7 +170,7 @@ public final class SessionNames {
     }
 
     private Stream<Use> ofJob(String job) {
-        return ofApplication(Kind.JOB, job, naming.job(job));
+        return ofLeaders.contains(job) ? Stream.empty() : ofApplication(Kind.JOB, job, naming.job(job));
     }
 
     private Stream<Use> ofElection(String election) {

@@ -8,6 +8,7 @@ import dev.synod.spring.aop.OncePerClusterGuardFactory.BeanMethod;
 import dev.synod.spring.aop.OncePerClusterGuardFactory.Target;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,6 +55,11 @@ final class LeaderJobs implements MethodGuardFactory {
         return AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
                 && (AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
                         || AnnotatedElementUtils.hasAnnotation(method, Schedules.class));
+    }
+
+    /** The names of the jobs, without those of {@link OncePerCluster}. */
+    List<String> ownNames() {
+        return byJob.keySet().stream().filter(name -> jobs.job(name).isEmpty()).toList();
     }
 
     @Override

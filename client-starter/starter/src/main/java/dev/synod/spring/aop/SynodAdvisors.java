@@ -132,6 +132,11 @@ public final class SynodAdvisors {
         return jobs.names();
     }
 
+    /** The names of the jobs in which leaders record the firings of their other cron methods. */
+    public List<String> leaderJobNames() {
+        return leaderJobs.ownNames();
+    }
+
     OncePerClusterGuardFactory jobs() {
         return jobs;
     }

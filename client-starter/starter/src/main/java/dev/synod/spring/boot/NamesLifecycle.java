@@ -39,6 +39,7 @@ final class NamesLifecycle extends PhasedLifecycle {
         Stream.concat(jobs.stream().map(names.naming()::job), elections.stream().map(names.naming()::election))
                 .forEach(NamesLifecycle::requireName);
         names.expect(jobs, elections);
+        names.leaveToElections(advice.leaderJobNames());
         if (start != StartPolicy.LAZY) {
             check();
         }
