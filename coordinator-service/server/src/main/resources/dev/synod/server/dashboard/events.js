@@ -58,7 +58,7 @@ function age(event) {
   return Date.now() - Date.parse(event.publishedAt);
 }
 
-/** Below feature level 7, a cluster knows no time before its first command: its first events are of 1970. */
+/** Events from before the cluster has recorded a time are of 1970. */
 export function when(event) {
   return Date.parse(event.publishedAt) === 0 ? 'at the start' : [since(event.publishedAt), ' ago'];
 }

@@ -141,7 +141,10 @@ class ManualTest {
                     .forEach(block -> examples.add(withoutIndentation(block.lines())));
         }
 
-        assertThat(examples).isNotEmpty().filteredOn(example -> sources.indexOf(example) < 0).isEmpty();
+        // An example may close its class after the method that it shows.
+        assertThat(examples).isNotEmpty()
+                .filteredOn(example -> sources.indexOf(example.replaceFirst("\n}\n}\n\\z", "\n}\n")) < 0)
+                .isEmpty();
     }
 
     private static String withoutIndentation(List<String> lines) {
