@@ -80,9 +80,10 @@ class EmbeddedApplicationTest {
             try (var one = start()) {
                 Until.holds(() -> one.getBean(Jobs.class).lead() != null);
                 Until.holds(() -> other.getBean(Jobs.class).lead() != null);
-                try (var held = one.getBean(Locks.class).acquire("ledger", Duration.ZERO)) {
+                try (var held = one.getBean(Locks.class).acquire("ledger", Duration.ZERO);
+                        var theirs = other.getBean(Locks.class).acquire("ledger", Duration.ZERO)) {
                     assertThat(held.isValid()).isTrue();
-                    assertThat(other.getBean(Locks.class).tryAcquire("ledger", Duration.ZERO)).isPresent();
+                    assertThat(theirs.isValid()).isTrue();
                 }
             }
             assertThat(other.getBean(SynodSession.class).state()).isEqualTo(SynodSession.State.SAFE);
