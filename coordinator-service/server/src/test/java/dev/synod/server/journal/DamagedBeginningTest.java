@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -54,6 +55,7 @@ class DamagedBeginningTest {
     }
 
     @Test
+    @Tag("long")
     void aFlippedBitAnywhereInWhatWasWrittenIsDamage() {
         for (int number = BEGUN; number <= LAST; number++) {
             int end = endOf(content(desk, segment(number)));
@@ -82,6 +84,7 @@ class DamagedBeginningTest {
     }
 
     @Test
+    @Tag("long")
     void aFlippedBitWhereNothingWasWrittenChangesNothing() {
         for (int number = BEGUN; number <= LAST; number++) {
             byte[] content = content(desk, segment(number));
