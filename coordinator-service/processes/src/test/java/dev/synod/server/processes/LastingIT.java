@@ -103,7 +103,7 @@ class LastingIT {
             assertThat(restored.node(1).put("/v1/locks/kept/holds/b1", TAKE).problem()).isEqualTo("lock-unavailable");
             assertThat(restored.node(2).delete("/v1/locks/kept").status()).isEqualTo(204);
             long next = restored.node(1).put("/v1/locks/kept/holds/b1", TAKE).number("fencingToken");
-            long ofOld = cluster.node(1).put("/v1/locks/later/holds/c1", TAKE).number("fencingToken");
+            long ofOld = cluster.node(1).put("/v1/locks/after-the-backup/holds/c1", TAKE).number("fencingToken");
             assertThat(next).isGreaterThan(ofOld);
 
             var again = restore(file, restored.dataOf(1), 1, restored.members());
