@@ -84,7 +84,7 @@ class SaboteurTest {
             case TAKES_ASKED_FOR_PROMISED -> 39;
             case GOVERNS_AT_ONCE, FORGETS_WHAT_IS_TRUNCATED -> 5;
             case ENDS_BY_GARBAGE -> 41;
-            case EXCLUDES_SLOW_SYNCS -> 53;
+            case EXCLUDES_SLOW_SYNCS -> 111;
             case SPEAKS_FOR_A_LOST_DISK -> 9;
             case SENDS_ALL_AT_ONCE -> 78;
             case FORGETS_AGES -> 2;
