@@ -46,6 +46,7 @@
   <modules>
     <module>test-report</module>
     <module>coordinator-service/api</module>
+    <module>client-starter/client</module>
     <module>coordinator-service/engine</module>
     <module>spec</module>
     <module>coordinator-service/server</module>
@@ -124,6 +125,11 @@
       <dependency>
         <groupId>dev.synod</groupId>
         <artifactId>synod-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -34,6 +34,13 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
+      <artifactId>synod-client</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
       <artifactId>synod-spring-boot-starter</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

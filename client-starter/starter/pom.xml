@@ -21,7 +21,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-api</artifactId>
+      <artifactId>synod-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-client</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -30,14 +37,6 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-restclient</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.resilience4j</groupId>
-      <artifactId>resilience4j-circuitbreaker</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.resilience4j</groupId>
-      <artifactId>resilience4j-retry</artifactId>
     </dependency>
     <dependency>
       <!-- Resilience4j's annotations refer to it, and javac warns if it is absent. -->
@@ -259,8 +258,8 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The embedded client runs the contract tests of SynodClient too. -->
-            <id>contracts</id>
+            <!-- The tests with a packaged server use some of these classes. -->
+            <id>test-classes</id>
             <goals>
               <goal>test-jar</goal>
             </goals>

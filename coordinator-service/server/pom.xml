@@ -25,6 +25,10 @@
       <artifactId>synod-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <exclusions>

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.synod.client.HeldLock;
 import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
+import dev.synod.client.Timers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class LocalLocks implements Locks {
 
     @Override
     public synchronized Optional<HeldLock> tryAcquireAll(SortedSet<String> locks, Duration wait) {
-        long end = System.nanoTime() + wait.toNanos();
+        long end = System.nanoTime() + Timers.finite(wait).toNanos();
         while (locks.stream().anyMatch(held::containsKey)) {
             long left = (end - System.nanoTime()) / 1_000_000;
             if (left <= 0) {

@@ -12,6 +12,7 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -46,6 +47,13 @@ class NestedLocksTest {
             assertThat(cluster.granted()).isEqualTo(1);
             assertThat(cluster.isAnyHeld()).isFalse();
         });
+    }
+
+    @Test
+    void aWaitMayBeEndless() {
+        try (var held = TransactionalLocks.of(cluster).acquire("ledger", ChronoUnit.FOREVER.getDuration())) {
+            assertThat(held.isValid()).isTrue();
+        }
     }
 
     @Test

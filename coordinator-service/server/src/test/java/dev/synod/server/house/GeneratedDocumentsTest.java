@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class GeneratedDocumentsTest {
 
     private static final String REFERENCE = "docs/reference.md";
     private static final String STARTER = "client-starter/starter/src/main/";
+    private static final String CLIENT = "client-starter/client/src/main/java/";
     private static final List<String> ANNOTATIONS = List.of(
             "LeaderOnly",
             "DistributedLock",
@@ -86,7 +88,9 @@ class GeneratedDocumentsTest {
 
     @Test
     void theReferenceHasEachPublicException() throws IOException {
-        var names = sources(STARTER + "java/", "Exception.java").stream()
+        var names = Stream.concat(
+                        sources(STARTER + "java/", "Exception.java").stream(),
+                        sources(CLIENT, "Exception.java").stream())
                 .map(source -> types(source).getFirst())
                 .filter(type -> type.getModifiers().getFlags().contains(Modifier.PUBLIC))
                 .map(type -> "`" + type.getSimpleName())
@@ -185,7 +189,7 @@ class GeneratedDocumentsTest {
 
     /** The constants of an enum that the client has in a file of its own; none for other types. */
     private Map<String, String> constants(Tree type) throws IOException {
-        for (var source : sources(STARTER + "java/dev/synod/client/", "/" + type + ".java")) {
+        for (var source : sources(CLIENT, "/" + type + ".java")) {
             return constants(source, types(source).getFirst());
         }
         return new TreeMap<>();

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.client.CapturedLog;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodException;
 import java.io.IOException;
@@ -30,15 +31,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Is a request sent again where that can settle it, with the same key, and never where Synod has said no? */
 class RestSynodClientTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     private static final String SESSION =
             """
@@ -162,14 +164,13 @@ class RestSynodClientTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void warnsOnceOfRefusalsThatARetryHides(CapturedOutput output) {
+    void warnsOnceOfRefusalsThatARetryHides() {
         var full = new Reply(503, problem(ProblemType.OVERLOADED).body().replace("\"d\"", "\"no place to wait\""));
         script.addAll(List.of(full, full, new Reply(201, SESSION)));
 
         open(Duration.ofSeconds(10));
 
-        assertThat(output).contains("Synod refuses requests").containsOnlyOnce("no place to wait");
+        assertThat(log.text()).contains("Synod refuses requests").containsOnlyOnce("no place to wait");
     }
 
     private String open(Duration patience) {

@@ -28,6 +28,7 @@ import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
+import dev.synod.client.rest.ApiRequest.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.springframework.http.HttpMethod;
 
 /** Sends requests to Synod's REST API: to the coordinators of one cluster, or to a sidecar. */
 public final class RestSynodClient implements SynodClient, AutoCloseable {
@@ -82,7 +82,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     public Session open(OpenSessionRequest request, String idempotencyKey) {
         boolean isShort = settings.patience().compareTo(OPENING) < 0;
         Function<Duration, ApiRequest> within = timeout -> new ApiRequest(
-                HttpMethod.POST,
+                Method.POST,
                 "/v1/sessions",
                 List.of(),
                 Optional.of(json.text(request)),
@@ -100,7 +100,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Session keepAlive(String session) {
         var request = new ApiRequest(
-                HttpMethod.POST,
+                Method.POST,
                 ApiRequest.KEEP_ALIVE,
                 List.of(session),
                 Optional.empty(),
@@ -286,18 +286,18 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     private HttpAnswer get(String path, Object... variables) {
-        return endpoints.settle(bare(HttpMethod.GET, path, Duration.ZERO, variables));
+        return endpoints.settle(bare(Method.GET, path, Duration.ZERO, variables));
     }
 
     /** @param path has the variables name, after and wait, in this order */
     private HttpAnswer poll(String path, Duration wait, String name, long after) {
         Function<Duration, ApiRequest> request =
-                left -> bare(HttpMethod.GET, path, left, name, after, DurationText.format(left));
+                left -> bare(Method.GET, path, left, name, after, DurationText.format(left));
         return endpoints.settle(request.apply(wait), request);
     }
 
     private void delete(String path, Object... variables) {
-        endpoints.settle(bare(HttpMethod.DELETE, path, Duration.ZERO, variables));
+        endpoints.settle(bare(Method.DELETE, path, Duration.ZERO, variables));
     }
 
     private HttpAnswer put(String path, Object body, Object... variables) {
@@ -306,7 +306,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private ApiRequest putRequest(String path, Object body, Duration wait, Object... variables) {
         return new ApiRequest(
-                HttpMethod.PUT,
+                Method.PUT,
                 path,
                 List.of(variables),
                 Optional.of(json.text(body)),
@@ -318,7 +318,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private HttpAnswer post(String path, Object body, Optional<String> key, Object... variables) {
         return endpoints.settle(new ApiRequest(
-                HttpMethod.POST,
+                Method.POST,
                 path,
                 List.of(variables),
                 Optional.of(json.text(body)),
@@ -329,7 +329,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     /** A request without a body. */
-    private ApiRequest bare(HttpMethod method, String path, Duration wait, Object... variables) {
+    private ApiRequest bare(Method method, String path, Duration wait, Object... variables) {
         return new ApiRequest(
                 method,
                 path,

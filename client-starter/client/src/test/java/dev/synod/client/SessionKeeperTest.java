@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Does a process know by its own clock alone what it may still count on? */
 class SessionKeeperTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     private final HandTimers timers = new HandTimers();
     private final ScriptedClient client = new ScriptedClient();
@@ -116,13 +117,12 @@ class SessionKeeperTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void theWarningSaysWhyKeepAlivesFail(CapturedOutput output) {
+    void theWarningSaysWhyKeepAlivesFail() {
         client.isSilent = true;
 
         timers.advance(Duration.ofSeconds(6));
 
-        assertThat(output).contains("session state=JEOPARDY; the last keep-alive failed: silent");
+        assertThat(log.text()).contains("session state=JEOPARDY; the last keep-alive failed: silent");
     }
 
     @Test

@@ -3,28 +3,29 @@ package dev.synod.client.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.client.rest.ApiRequest.Method;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.jks.JksSslStoreBundle;
-import org.springframework.boot.ssl.jks.JksSslStoreDetails;
-import org.springframework.http.HttpMethod;
 
 @Timeout(60)
 class HandshakeLimitTest {
@@ -91,8 +92,7 @@ class HandshakeLimitTest {
     @Test
     void aRefusedCertificateIsNotReportedAsSilence(@TempDir Path folder) throws Exception {
         var tls = selfSigned(folder.resolve("keys.p12"));
-        var trusted = JksSslStoreDetails.forLocation(folder.resolve("keys.p12").toUri().toString());
-        var withoutKey = SslBundle.of(new JksSslStoreBundle(null, trusted.withPassword("secret"))).createSslContext();
+        var withoutKey = context(folder.resolve("keys.p12"), false);
         try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             var sent = threads.submit(() -> send(endpoint(server, Optional.of(withoutKey)), "/v1/locks/{lock}", LONG));
             accepted.add(server.accept());
@@ -104,13 +104,23 @@ class HandshakeLimitTest {
         }
     }
 
-    private static SSLContext selfSigned(Path file) throws IOException, InterruptedException {
+    private static SSLContext selfSigned(Path file) throws Exception {
         var keytool = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-keyalg", "EC",
                 "-dname", "CN=node", "-ext", "SAN=ip:127.0.0.1", "-storepass", "secret", "-keystore", file.toString());
         assertThat(keytool.start().waitFor()).isZero();
-        var store = JksSslStoreDetails.forLocation(file.toUri().toString()).withPassword("secret");
-        return SslBundle.of(new JksSslStoreBundle(store, store)).createSslContext();
+        return context(file, true);
+    }
+
+    private static SSLContext context(Path file, boolean hasKey) throws IOException, GeneralSecurityException {
+        var store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        var keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, "secret".toCharArray());
+        var trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        var context = SSLContext.getInstance("TLS");
+        context.init(hasKey ? keys.getKeyManagers() : null, trust.getTrustManagers(), null);
+        return context;
     }
 
     private static Endpoint endpoint(ServerSocket server, Optional<SSLContext> tls) {
@@ -122,7 +132,7 @@ class HandshakeLimitTest {
 
     private static HttpAnswer send(Endpoint endpoint, String path, Duration timeout) {
         Optional<String> none = Optional.empty();
-        var request = new ApiRequest(HttpMethod.POST, path, List.of("a"), none, none, Duration.ZERO, timeout, timeout);
+        var request = new ApiRequest(Method.POST, path, List.of("a"), none, none, Duration.ZERO, timeout, timeout);
         return endpoint.send(request, none);
     }
 }

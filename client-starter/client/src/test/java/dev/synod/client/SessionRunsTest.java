@@ -12,15 +12,16 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Does one thread of one process have a run, and does its outcome reach the cluster? */
 class SessionRunsTest {
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
 
     private final HandTimers timers = new HandTimers();
     private final ScriptedClient client = new ScriptedClient();
@@ -349,14 +350,13 @@ class SessionRunsTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void anOutcomeThatComesTooLateIsWarnedOfOnce(CapturedOutput log) {
+    void anOutcomeThatComesTooLateIsWarnedOfOnce() {
         client.runs.add(() -> run(Run.State.claimed));
         var claimed = claim().orElseThrow();
         client.isSilent = true;
         claimed.succeeded();
         timers.advance(Duration.ofSeconds(30));
-        assertThat(log).doesNotContain("may run again");
+        assertThat(log.text()).doesNotContain("may run again");
 
         client.isSilent = false;
         client.runs.add(() -> {
@@ -364,7 +364,7 @@ class SessionRunsTest {
         });
         timers.advance(Duration.ofSeconds(5));
 
-        assertThat(log).containsOnlyOnce("may run again");
+        assertThat(log.text()).containsOnlyOnce("may run again");
     }
 
     @ParameterizedTest

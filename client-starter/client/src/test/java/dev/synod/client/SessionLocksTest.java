@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Session;
 import dev.synod.api.clock.CausalContext;
-import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ class SessionLocksTest {
     void aWaitMayBeEndless() {
         client.holds.add(() -> ScriptedClient.held("s1", 42));
 
-        var held = TransactionalLocks.of(locks).acquire("ledger", ChronoUnit.FOREVER.getDuration());
+        var held = locks.acquire("ledger", ChronoUnit.FOREVER.getDuration());
         held.close();
         client.holds.add(() -> ScriptedClient.held("s1", 43));
         locks.acquire("ledger", Duration.ofMillis(Long.MAX_VALUE));

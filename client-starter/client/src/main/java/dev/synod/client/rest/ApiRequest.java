@@ -4,13 +4,12 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.http.PathNames;
 import dev.synod.client.SynodException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.springframework.http.HttpMethod;
-import org.springframework.web.util.UriUtils;
 
 /**
  * An HTTP request to Synod's API.
@@ -22,7 +21,7 @@ import org.springframework.web.util.UriUtils;
  * @param patience how long to retry, beyond {@code waitAtMost}
  */
 record ApiRequest(
-        HttpMethod method,
+        Method method,
         String path,
         List<Object> variables,
         Optional<String> body,
@@ -30,6 +29,13 @@ record ApiRequest(
         Duration waitAtMost,
         Duration timeout,
         Duration patience) {
+
+    enum Method {
+        GET,
+        PUT,
+        POST,
+        DELETE
+    }
 
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
 
@@ -52,7 +58,7 @@ record ApiRequest(
 
     /** Whether the request changes nothing, so that it is safe to lose its answer. */
     boolean isRead() {
-        return method.equals(HttpMethod.GET);
+        return method == Method.GET;
     }
 
     /** Whether the server may wait for a change before it answers. */
@@ -71,7 +77,7 @@ record ApiRequest(
 
     /** Whether the request has a {@link RequestWindow}. Nothing may delay a release or a keep-alive. */
     boolean mayBeDelayed() {
-        return !isRead() && !method.equals(HttpMethod.DELETE) && !isKeepAlive();
+        return !isRead() && method != Method.DELETE && !isKeepAlive();
     }
 
     /** The path with its variables, encoded. */
@@ -80,9 +86,14 @@ record ApiRequest(
         int at = 0;
         for (var variable : variables) {
             int open = path.indexOf('{', at);
-            target.append(path, at, open).append(UriUtils.encode(variable.toString(), StandardCharsets.UTF_8));
+            target.append(path, at, open).append(encoded(variable.toString()));
             at = path.indexOf('}', open) + 1;
         }
         return target.append(path, at, path.length()).toString();
+    }
+
+    /** The encoder is for forms, in which a plus is a space. In a path it is not. */
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -2,7 +2,7 @@ package dev.synod.client;
 
 import java.util.List;
 import java.util.Optional;
-import org.springframework.util.PatternMatchUtils;
+import java.util.regex.Pattern;
 
 /**
  * What an application's jobs, elections and ShedLock locks are called in the cluster, and whose they are.
@@ -41,6 +41,10 @@ public record Naming(Optional<String> application, Optional<String> namespace, L
     }
 
     boolean isShared(String name) {
-        return shared.stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, name));
+        return shared.stream().anyMatch(pattern -> matches(pattern, name));
+    }
+
+    private static boolean matches(String pattern, String name) {
+        return name.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
     }
 }
