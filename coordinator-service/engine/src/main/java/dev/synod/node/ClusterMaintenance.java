@@ -83,7 +83,7 @@ final class ClusterMaintenance {
         observers = new ObserverFeed(settings, ports, consensus);
         sync = new ObserverSync(settings, ports, consensus, observers, host::hears, loop.now());
         reports = new VoterReports(settings);
-        memory = new MemoryLimit(settings, consensus, reports, loop);
+        memory = new MemoryLimit(settings, consensus, reports, loop.state(), loop.commands());
         var upgrade = new Upgrade(settings, observers, reports);
         membership = new MembershipChanges(settings, consensus, observers, upgrade, memory);
         replacement = new Replacement(settings);

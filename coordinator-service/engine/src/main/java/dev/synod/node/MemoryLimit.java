@@ -24,12 +24,17 @@ final class MemoryLimit {
     private final PendingCommands commands;
     private CompletableFuture<Answer<Outcome>> change = CompletableFuture.completedFuture(new Answer.NoQuorum<>());
 
-    MemoryLimit(NodeSettings settings, ConsensusDriver consensus, VoterReports reports, ClusterMaintenance.Loop loop) {
+    MemoryLimit(
+            NodeSettings settings,
+            ConsensusDriver consensus,
+            VoterReports reports,
+            AppliedState state,
+            PendingCommands commands) {
         this.settings = settings;
         this.consensus = consensus;
         this.reports = reports;
-        state = loop.state();
-        commands = loop.commands();
+        this.state = state;
+        this.commands = commands;
     }
 
     /** The memory that the state takes, and the limit in force. */

@@ -46,9 +46,9 @@ public final class AbandonedRuns {
     private boolean isStarted;
 
     /** @param executor waits for the runs and executes them */
-    public AbandonedRuns(SynodAdvisors advice, Executor executor) {
+    public AbandonedRuns(OncePerClusterGuardFactory jobs, Executor executor) {
         this.executor = executor;
-        jobs = advice.jobs();
+        this.jobs = jobs;
         context = jobs.context();
     }
 

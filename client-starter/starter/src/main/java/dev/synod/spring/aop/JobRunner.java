@@ -16,24 +16,23 @@ public final class JobRunner implements Jobs {
     /** The most that the cluster allows. */
     static final int MOST_ATTEMPTS = 1_000;
 
-    private final SynodAdvisors advice;
+    private final OncePerClusterGuardFactory jobs;
 
-    public JobRunner(SynodAdvisors advice) {
-        this.advice = advice;
+    public JobRunner(OncePerClusterGuardFactory jobs) {
+        this.jobs = jobs;
     }
 
     @Override
     public void runNow(String job) {
-        advice.jobs()
-                .job(job)
+        jobs.job(job)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "this application has no job " + job + ". Its jobs are " + advice.jobs().names()))
+                        "this application has no job " + job + ". Its jobs are " + jobs.names()))
                 .runNow();
     }
 
     @Override
     public boolean once(String name, Runnable task) {
-        var context = advice.jobs().context();
+        var context = jobs.context();
         context.running().begin();
         try {
             var claim = context.runs().get().tryClaim(new ClaimOptions(name, ONCE, MOST_ATTEMPTS, true));

@@ -1,6 +1,7 @@
 package dev.synod.spring.aop;
 
 import dev.synod.client.Leadership;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -31,7 +34,8 @@ final class LeaderJobs implements MethodGuardFactory {
     private final LeaderOnlyGuardFactory leaders;
     private final OncePerClusterGuardFactory jobs;
     private final ScheduleReader schedules;
-    private final SynodAdvisors.Ports ports;
+    private final Supplier<SynodClient> client;
+    private final Executor threads;
     private final Map<BeanMethod, MethodGuard> guards = new ConcurrentHashMap<>();
 
     /** By the job's name. A newer instance of a bean, in a scope such as refresh, replaces the one before. */
@@ -41,10 +45,12 @@ final class LeaderJobs implements MethodGuardFactory {
             LeaderOnlyGuardFactory leaders,
             OncePerClusterGuardFactory jobs,
             AnnotationTexts texts,
-            SynodAdvisors.Ports ports) {
+            Supplier<SynodClient> client,
+            Executor threads) {
         this.leaders = leaders;
         this.jobs = jobs;
-        this.ports = ports;
+        this.client = client;
+        this.threads = threads;
         schedules = new ScheduleReader(texts);
     }
 
@@ -113,14 +119,14 @@ final class LeaderJobs implements MethodGuardFactory {
         var job = byJob.get(name);
         if (job != null && job.cron().isPresent() && lead.isValid()) {
             // Not in the jobs' threads: a shutdown waits for those, but need not wait for this question.
-            ports.threads().execute(() -> lookBack(name, lead, job.cron().get(), job.missed()));
+            threads.execute(() -> lookBack(name, lead, job.cron().get(), job.missed()));
         }
     }
 
     private void lookBack(String name, Leadership lead, Schedule.Cron cron, MissedFiring missed) {
         var context = jobs.context();
         try {
-            var vacancy = ports.client().get().vacancy(lead.name());
+            var vacancy = client.get().vacancy(lead.name());
             vacancy.since()
                     .filter(since -> vacancy.position() == lead.fencingToken())
                     .flatMap(since -> cron.between(since, context.clock().instant()))

@@ -55,7 +55,8 @@ public final class SynodAdvisors {
                 new ScheduledRunGuard.Context(
                         ports.runs(), ports.session(), ports.timers(), ports.clock(), running, threads),
                 texts);
-        leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports);
+        leaderJobs = new LeaderJobs(
+                new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports.client(), ports.threads());
         var context = new LockSource.Context(locks, running, texts, threads);
         interceptors = Map.of(
                 LeaderOnly.class,
@@ -137,7 +138,7 @@ public final class SynodAdvisors {
         return leaderJobs.ownNames();
     }
 
-    OncePerClusterGuardFactory jobs() {
+    public OncePerClusterGuardFactory jobs() {
         return jobs;
     }
 

@@ -174,7 +174,7 @@ public final class SynodAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         Jobs synodJobs(SynodAdvisors advice) {
-            return new JobRunner(advice);
+            return new JobRunner(advice.jobs());
         }
 
         @Bean
@@ -185,7 +185,7 @@ public final class SynodAutoConfiguration {
 
         @Bean
         AbandonedRuns synodTakeOvers(SynodAdvisors advice, ClientExecutors threads) {
-            return new AbandonedRuns(advice, threads.executor());
+            return new AbandonedRuns(advice.jobs(), threads.executor());
         }
 
         /** The clock bean, or else the system clock. The bean is looked up when the clock is first read. */
