@@ -2,7 +2,7 @@ package dev.synod.embedded;
 
 import dev.synod.client.SynodException;
 import dev.synod.embedded.EmbeddedCluster.Drive;
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Coordinator;
 import dev.synod.service.RequestWaiter;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,13 +1,13 @@
 package dev.synod.embedded;
 
-import dev.synod.node.Coordinator;
-import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
-import dev.synod.node.NodeClock;
 import dev.synod.node.NodeLoop;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.NodeId;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

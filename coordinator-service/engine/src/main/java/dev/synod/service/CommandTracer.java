@@ -2,7 +2,7 @@ package dev.synod.service;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 

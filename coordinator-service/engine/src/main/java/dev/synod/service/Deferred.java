@@ -1,6 +1,6 @@
 package dev.synod.service;
 
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package dev.synod.service;
 
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.service.PageRequest.Listed;
 import dev.synod.service.PageRequest.Page;
 import dev.synod.service.RequestContext.Consistency;

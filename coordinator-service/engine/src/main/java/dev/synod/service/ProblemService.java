@@ -3,7 +3,7 @@ package dev.synod.service;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemType;
-import dev.synod.node.NodeRelease;
+import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.explanation.ApplicationFacts;

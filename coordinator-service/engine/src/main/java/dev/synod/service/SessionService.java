@@ -11,7 +11,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
 import java.util.Comparator;

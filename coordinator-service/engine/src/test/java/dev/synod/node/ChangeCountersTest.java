@@ -18,6 +18,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.metrics.NodeCounters;
+import dev.synod.node.port.Answer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

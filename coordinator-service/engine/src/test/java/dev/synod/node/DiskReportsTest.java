@@ -2,7 +2,8 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Message.Remembered;
 import dev.synod.paxos.Message.TellFounded;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import java.time.Duration;
 import java.util.ArrayList;

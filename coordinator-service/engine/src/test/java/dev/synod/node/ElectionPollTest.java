@@ -8,6 +8,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
+import dev.synod.node.port.Answer;
 import dev.synod.service.ElectionService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.Command;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.Message;

@@ -10,6 +10,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.Answer;
 import dev.synod.service.EventArchive;
 import dev.synod.service.EventArchive.Page;
 import dev.synod.service.EventBatch;

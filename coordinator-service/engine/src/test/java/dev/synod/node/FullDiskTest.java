@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

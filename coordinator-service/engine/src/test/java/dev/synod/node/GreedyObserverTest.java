@@ -2,13 +2,14 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
-import dev.synod.node.PeerMessage.AskPart;
-import dev.synod.node.PeerMessage.AskPosition;
-import dev.synod.node.PeerMessage.Part;
-import dev.synod.node.PeerMessage.ReadFrom;
-import dev.synod.node.PeerMessage.Relayed;
+import dev.synod.node.port.NodeSettings.Ledger;
+import dev.synod.node.port.NodeSettings.Limits;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.AskPart;
+import dev.synod.node.port.PeerMessage.AskPosition;
+import dev.synod.node.port.PeerMessage.Part;
+import dev.synod.node.port.PeerMessage.ReadFrom;
+import dev.synod.node.port.PeerMessage.Relayed;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

@@ -1,12 +1,13 @@
 package dev.synod.node;
 
+import dev.synod.node.port.NodeClock;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /** A clock that shows what a test has set. Its wall-clock time begins at the epoch, and its clusters at slot 1. */
-record HandClock(LongSupplier monotonic, LongSupplier sinceEpoch) implements NodeClock {
+public record HandClock(LongSupplier monotonic, LongSupplier sinceEpoch) implements NodeClock {
 
-    HandClock(LongSupplier nanos) {
+    public HandClock(LongSupplier nanos) {
         this(nanos, nanos);
     }
 

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.PeerMessage.AskPart;
-import dev.synod.node.PeerMessage.Follow;
-import dev.synod.node.PeerMessage.Part;
-import dev.synod.node.PeerMessage.PresidentNews;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.AskPart;
+import dev.synod.node.port.PeerMessage.Follow;
+import dev.synod.node.port.PeerMessage.Part;
+import dev.synod.node.port.PeerMessage.PresidentNews;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

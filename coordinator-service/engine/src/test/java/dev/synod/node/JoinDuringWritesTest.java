@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -9,6 +9,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
-import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage.Consensus;
 import dev.synod.paxos.Message.Accepted;
 import dev.synod.paxos.Message.Promise;
 import java.time.Duration;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

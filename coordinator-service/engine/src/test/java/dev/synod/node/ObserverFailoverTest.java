@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.List;

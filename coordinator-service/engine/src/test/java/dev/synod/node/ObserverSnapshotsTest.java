@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.LockName;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.NodeSettings.Ledger;
+import dev.synod.node.port.NodeSettings.Limits;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.SupportedLevels;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;

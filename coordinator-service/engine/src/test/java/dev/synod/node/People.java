@@ -17,6 +17,7 @@ import dev.synod.api.Run;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.ElectionService;

@@ -14,6 +14,8 @@ import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.explanation.Viewer.ReadAccess;

@@ -2,7 +2,10 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage.Consensus;
 import dev.synod.paxos.Effect.KnownChosen;
 import dev.synod.paxos.Message.Chosen;
 import dev.synod.paxos.Message.ChosenThrough;

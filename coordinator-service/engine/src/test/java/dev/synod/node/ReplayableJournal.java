@@ -1,5 +1,7 @@
 package dev.synod.node;
 
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
@@ -45,7 +47,7 @@ public final class ReplayableJournal implements Journal {
     }
 
     /** A journal that calls {@code onSync} each time that it makes records durable. */
-    ReplayableJournal(Runnable onSync) {
+    public ReplayableJournal(Runnable onSync) {
         this(new DiskId(DISKS.incrementAndGet()), onSync);
     }
 
@@ -55,12 +57,12 @@ public final class ReplayableJournal implements Journal {
     }
 
     /** From now on it stores something else than its node wants. */
-    void distort(UnaryOperator<Snapshot> other) {
+    public void distort(UnaryOperator<Snapshot> other) {
         distortion = other;
     }
 
     /** From now on it says that it is lost with the process, as an observer's is. */
-    void makeTransient() {
+    public void makeTransient() {
         isPersistent = false;
     }
 
@@ -70,7 +72,7 @@ public final class ReplayableJournal implements Journal {
     }
 
     /** Whether there is room for more records. */
-    void setFull(boolean full) {
+    public void setFull(boolean full) {
         isFull = full;
     }
 
@@ -84,7 +86,7 @@ public final class ReplayableJournal implements Journal {
     }
 
     /** The disk has room for records, and none for a snapshot. */
-    void refuseSnapshots() {
+    public void refuseSnapshots() {
         roomForSnapshots = 0;
     }
 
@@ -99,7 +101,7 @@ public final class ReplayableJournal implements Journal {
     }
 
     /** From now on it has this thread for syncs. */
-    void syncIn(Executor syncs) {
+    public void syncIn(Executor syncs) {
         thread = Optional.of(syncs);
     }
 

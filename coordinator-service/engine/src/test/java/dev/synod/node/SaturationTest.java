@@ -8,6 +8,8 @@ import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.synod.node;
 
+import dev.synod.node.port.NodeSettings;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;

@@ -3,6 +3,9 @@ package dev.synod.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.MessageSize;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

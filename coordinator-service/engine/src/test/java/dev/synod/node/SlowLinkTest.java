@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;

@@ -8,6 +8,8 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.coordination.state.RandomStates;
 import dev.synod.fuzz.FuzzTarget;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;

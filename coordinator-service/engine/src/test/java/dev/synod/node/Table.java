@@ -6,7 +6,14 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.NodeSettings.Limits;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.NodeSettings.Limits;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founders;
@@ -33,7 +40,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A few production nodes at one table: time stands still until it is advanced, and messages arrive in order. */
-final class Table {
+public final class Table {
 
     private static final Duration HEARTBEAT = Duration.ofMillis(50);
     private static final Duration PATIENCE = Duration.ofMillis(400);
@@ -84,16 +91,16 @@ final class Table {
 
     private record Queued(NodeId from, NodeId to, long bytes, long until) {}
 
-    Table(int nodes) {
+    public Table(int nodes) {
         this(nodes, nodes);
     }
 
     /** Of {@code nodes} members only the first {@code present} come. */
-    Table(int nodes, int present) {
+    public Table(int nodes, int present) {
         this(nodes, present, Limits.STANDARD);
     }
 
-    Table(int nodes, int present, Limits limits) {
+    public Table(int nodes, int present, Limits limits) {
         this.limits = limits;
         for (int number = 1; number <= nodes; number++) {
             voters.add(new NodeId(number));
@@ -102,7 +109,7 @@ final class Table {
     }
 
     /** From its next start on, the node runs a release that supports this feature level. */
-    void install(NodeId node, int level) {
+    public void install(NodeId node, int level) {
         levels.put(node, level);
     }
 
@@ -112,20 +119,20 @@ final class Table {
     }
 
     /** From its next start on, the node can hold a state of so many bytes. */
-    void setCapacity(NodeId node, long bytes) {
+    public void setCapacity(NodeId node, long bytes) {
         capacities.put(node, bytes);
     }
 
-    void start(NodeId self) {
+    public void start(NodeId self) {
         start(self, Optional.empty(), Optional.ofNullable(Founders.addresses(voters).get(self)));
     }
 
-    void startAt(NodeId self, String address) {
+    public void startAt(NodeId self, String address) {
         start(self, Optional.empty(), Optional.of(address));
     }
 
     /** Starts a new node at the address of a first member, whose place it wants. */
-    void startInPlaceOf(NodeId self, NodeId lost) {
+    public void startInPlaceOf(NodeId self, NodeId lost) {
         start(self, Optional.of(lost), Optional.ofNullable(Founders.addresses(voters).get(lost)));
     }
 
@@ -154,7 +161,7 @@ final class Table {
     }
 
     /** From now on no work of this node in the background comes to its end. */
-    void holdBackground(NodeId node) {
+    public void holdBackground(NodeId node) {
         holding.add(node);
     }
 
@@ -167,13 +174,13 @@ final class Table {
     }
 
     /** Does the work in the background that was held so far, and holds what follows from it. */
-    void stepBackground() {
+    public void stepBackground() {
         for (int left = held.size(); left > 0; left--) {
             held.remove().run();
         }
     }
 
-    ReplayableJournal journal(NodeId node) {
+    public ReplayableJournal journal(NodeId node) {
         return journals.getOrDefault(node, new ReplayableJournal());
     }
 
@@ -183,7 +190,7 @@ final class Table {
     }
 
     /** The node comes back later with an empty disk. */
-    void loseDisk(NodeId node) {
+    public void loseDisk(NodeId node) {
         kill(node);
         journals.remove(node);
     }
@@ -196,13 +203,13 @@ final class Table {
     }
 
     /** As SIGKILL does: the node is gone, and its peers' connections with it. */
-    void kill(NodeId node) {
+    public void kill(NodeId node) {
         present.remove(node);
         present.values().forEach(peer -> peer.connectionLost(node));
     }
 
     /** Nothing that the node says arrives any more; it still hears. */
-    void silence(NodeId node) {
+    public void silence(NodeId node) {
         silenced.add(node);
     }
 
@@ -231,7 +238,7 @@ final class Table {
     }
 
     /** These messages get lost from now on. */
-    void lose(Predicate<PeerMessage> which) {
+    public void lose(Predicate<PeerMessage> which) {
         lost = which;
     }
 
@@ -251,7 +258,7 @@ final class Table {
     }
 
     /** Messages take so long from now on, except on narrow links. */
-    void delay(Duration each) {
+    public void delay(Duration each) {
         latency = each;
     }
 
@@ -294,7 +301,7 @@ final class Table {
         return Math.max(nanos, busyUntil.getOrDefault(node, nanos));
     }
 
-    Node node(int number) {
+    public Node node(int number) {
         var node = present.get(new NodeId(number));
         if (node == null) {
             throw new IllegalArgumentException("node " + number + " is not at the table");
@@ -303,23 +310,23 @@ final class Table {
     }
 
     /** The node that presides. */
-    Node president() {
+    public Node president() {
         return present.values().stream()
                 .filter(node -> node.status().role() == NodeStatus.Role.PRESIDING)
                 .reduce((one, other) -> other)
                 .orElseThrow();
     }
 
-    List<Node> all() {
+    public List<Node> all() {
         return List.copyOf(present.values());
     }
 
-    List<Node> others(Node node) {
+    public List<Node> others(Node node) {
         return present.values().stream().filter(other -> other != node).toList();
     }
 
     /** Lets time pass, a millisecond after the other, and everybody do what is due. */
-    void advance(Duration time) {
+    public void advance(Duration time) {
         for (long left = time.toMillis(); left > 0; left--) {
             nanos += Duration.ofMillis(1).toNanos();
             settle();
@@ -327,7 +334,7 @@ final class Table {
     }
 
     /** Turns the nodes and carries letters until nobody has anything to do at this time. */
-    void settle() {
+    public void settle() {
         do {
             var due = new ArrayList<Letter>();
             while (hasLetter()) {
@@ -356,7 +363,7 @@ final class Table {
     }
 
     /** Advances until the answer is there. */
-    <T> T wait(CompletableFuture<T> answer) {
+    public <T> T wait(CompletableFuture<T> answer) {
         for (int left = 20_000; left > 0 && !answer.isDone(); left--) {
             advance(Duration.ofMillis(1));
         }
@@ -367,7 +374,7 @@ final class Table {
     }
 
     /** The command that was sent last to the voters. */
-    Decree.Payload lastCommand() {
+    public Decree.Payload lastCommand() {
         return lastCommand.orElseThrow();
     }
 
@@ -380,11 +387,11 @@ final class Table {
     }
 
     /** Opens a session that lasts for an hour, at the first node. */
-    SessionId openSession() {
+    public SessionId openSession() {
         return openSession(Duration.ofHours(1));
     }
 
-    SessionId openSession(Duration ttl) {
+    public SessionId openSession(Duration ttl) {
         var opening = new Command.OpenSession(new ProcessName("bulk"), ttl, Map.of(), Optional.empty());
         return wait(node(1).submit(opening, Duration.ofSeconds(5))) instanceof Answer.Done<Outcome> done
                         && done.value() instanceof Outcome.SessionOpened(var session)

@@ -4,7 +4,7 @@ import dev.synod.service.RequestWaiter;
 import java.util.concurrent.CompletableFuture;
 
 /** Waits while the time of a {@link Table} passes. There is always room for one who waits. */
-class TableWaiter implements RequestWaiter {
+public class TableWaiter implements RequestWaiter {
 
     private final Table table;
     private final Runnable meanwhile;
@@ -12,7 +12,7 @@ class TableWaiter implements RequestWaiter {
     private boolean hasWaited;
 
     /** @param meanwhile happens once, when a request first waits for a change */
-    TableWaiter(Table table, Runnable meanwhile) {
+    public TableWaiter(Table table, Runnable meanwhile) {
         this(table, meanwhile, () -> {});
     }
 

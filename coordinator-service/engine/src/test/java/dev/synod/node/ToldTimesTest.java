@@ -12,6 +12,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.Answer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

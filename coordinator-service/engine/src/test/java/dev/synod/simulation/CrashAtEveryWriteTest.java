@@ -2,8 +2,8 @@ package dev.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
+import dev.synod.node.port.NodeSettings.Ledger;
+import dev.synod.node.port.NodeSettings.Limits;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.simulation.world.CrashPoint.Aim;

@@ -1,7 +1,7 @@
 package dev.synod.simulation;
 
 import dev.synod.invariant.InvariantViolation;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Founders;
 import dev.synod.simulation.client.BrokenSidecar;
 import dev.synod.simulation.client.Crowd;

@@ -2,9 +2,9 @@ package dev.synod.spec.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.TraceWriter;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.TraceWriter;
 import dev.synod.paxos.MessageLimits;
 import dev.synod.simulation.Simulation;
 import dev.synod.simulation.world.Machine;

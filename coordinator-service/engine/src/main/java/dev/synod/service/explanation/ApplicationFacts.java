@@ -9,7 +9,7 @@ import dev.synod.coordination.SessionView;
 import dev.synod.coordination.TopicUsage;
 import dev.synod.coordination.WaitGraph;
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.SilentSession;
+import dev.synod.node.port.SilentSession;
 import java.util.List;
 
 /**

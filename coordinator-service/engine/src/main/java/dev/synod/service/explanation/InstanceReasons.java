@@ -3,7 +3,7 @@ package dev.synod.service.explanation;
 import dev.synod.api.Explanation;
 import dev.synod.api.Explanation.Reason;
 import dev.synod.api.Subject;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

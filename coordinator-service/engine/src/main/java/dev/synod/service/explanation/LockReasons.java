@@ -9,7 +9,7 @@ import dev.synod.coordination.LockMode;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.LockName;
-import dev.synod.node.SilentSession;
+import dev.synod.node.port.SilentSession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

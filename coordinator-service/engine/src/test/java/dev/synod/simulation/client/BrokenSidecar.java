@@ -1,8 +1,8 @@
 package dev.synod.simulation.client;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage.Forward;
-import dev.synod.node.PeerMessage.Forwarded;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage.Forward;
+import dev.synod.node.port.PeerMessage.Forwarded;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.NodeId;
 import dev.synod.simulation.world.Chance;

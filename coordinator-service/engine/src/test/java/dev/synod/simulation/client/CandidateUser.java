@@ -9,7 +9,7 @@ import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.ProcessName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.Machine;

@@ -7,7 +7,7 @@ import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.history.Mind;
 import dev.synod.simulation.world.Chance;

@@ -1,7 +1,7 @@
 package dev.synod.simulation.client;
 
-import dev.synod.node.Answer;
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.Coordinator;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.world.Chance;

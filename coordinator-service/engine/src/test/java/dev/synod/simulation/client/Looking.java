@@ -10,7 +10,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.WatchKey;
+import dev.synod.node.port.WatchKey;
 import dev.synod.simulation.history.History.Query;
 import dev.synod.simulation.history.History.Reading;
 import dev.synod.simulation.history.Operation.Question;

@@ -1,9 +1,9 @@
 package dev.synod.simulation.client;
 
-import dev.synod.node.AdminDecision;
-import dev.synod.node.AdminRequest;
-import dev.synod.node.Answer;
-import dev.synod.node.NodeSettings;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.NodeSettings;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founders;

@@ -4,7 +4,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.TopicName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.world.Machine;

@@ -11,7 +11,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.Mark;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.TopicName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Operation.Result;
 import dev.synod.simulation.history.Operation.Result.SawEvents;
 import dev.synod.simulation.world.Chance;

@@ -1,6 +1,6 @@
 package dev.synod.simulation.client;
 
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 
 /** What a client hears of a request. */
 sealed interface Reply<T> {

@@ -4,7 +4,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.name.ProcessName;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.simulation.world.World;
 import java.time.Duration;
 import java.util.Map;

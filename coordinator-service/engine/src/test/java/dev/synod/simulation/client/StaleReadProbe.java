@@ -1,7 +1,7 @@
 package dev.synod.simulation.client;
 
 import dev.synod.coordination.name.LockName;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Plan;

@@ -1,6 +1,6 @@
 package dev.synod.simulation.client;
 
-import dev.synod.node.AdminRequest;
+import dev.synod.node.port.AdminRequest;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.Machine;

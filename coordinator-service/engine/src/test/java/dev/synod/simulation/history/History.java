@@ -1,7 +1,7 @@
 package dev.synod.simulation.history;
 
 import dev.synod.coordination.name.Position;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.simulation.history.Operation.Fate;

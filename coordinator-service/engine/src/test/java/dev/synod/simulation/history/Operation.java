@@ -15,7 +15,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
-import dev.synod.node.PeerMessage.ReadFrom;
-import dev.synod.node.Snapshot;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.SnapshotContents;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
+import dev.synod.node.port.PeerMessage.ReadFrom;
+import dev.synod.node.port.Snapshot;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Effect;
 import dev.synod.paxos.Effect.KnownChosen;

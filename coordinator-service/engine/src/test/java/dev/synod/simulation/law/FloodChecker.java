@@ -1,6 +1,6 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.simulation.world.Watch;

@@ -1,7 +1,7 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Effect.AnsweredFounding;
 import dev.synod.paxos.Effect.Founded;

@@ -1,6 +1,6 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

@@ -1,8 +1,8 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect.Learned;
 import dev.synod.paxos.Effect.Persist;

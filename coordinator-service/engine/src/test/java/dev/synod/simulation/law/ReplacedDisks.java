@@ -1,7 +1,7 @@
 package dev.synod.simulation.law;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;

@@ -1,11 +1,11 @@
 package dev.synod.simulation.sabotage;
 
 import dev.synod.node.DecreeReader;
-import dev.synod.node.Journal;
-import dev.synod.node.NodePorts;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.DiskId;

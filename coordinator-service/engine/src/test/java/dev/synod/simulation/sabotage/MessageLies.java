@@ -1,13 +1,13 @@
 package dev.synod.simulation.sabotage;
 
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
-import dev.synod.node.PeerMessage.Forward;
-import dev.synod.node.PeerMessage.Forwarded;
-import dev.synod.node.RandomSource;
-import dev.synod.node.Transport;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
+import dev.synod.node.port.PeerMessage.Forward;
+import dev.synod.node.port.PeerMessage.Forwarded;
+import dev.synod.node.port.RandomSource;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Founded;

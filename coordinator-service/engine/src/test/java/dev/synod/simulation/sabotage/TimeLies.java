@@ -1,13 +1,13 @@
 package dev.synod.simulation.sabotage;
 
-import dev.synod.node.Coordinator;
-import dev.synod.node.Journal;
-import dev.synod.node.NodeClock;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeStatus.Role;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeStatus.Role;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.simulation.world.Machine;

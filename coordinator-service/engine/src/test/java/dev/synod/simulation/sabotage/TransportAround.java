@@ -1,7 +1,7 @@
 package dev.synod.simulation.sabotage;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import java.util.SortedMap;
 

@@ -5,7 +5,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.coordination.state.StateHash;
-import dev.synod.node.PeerMessage.RequestId;
+import dev.synod.node.port.PeerMessage.RequestId;
 import dev.synod.simulation.history.Operation;
 import dev.synod.simulation.history.Operation.Fate;
 import dev.synod.simulation.history.Operation.Question;

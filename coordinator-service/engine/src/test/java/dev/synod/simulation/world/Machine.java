@@ -1,14 +1,14 @@
 package dev.synod.simulation.world;
 
 import dev.synod.invariant.InvariantViolation;
-import dev.synod.node.Coordinator;
 import dev.synod.node.Node;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.RandomSource;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.RandomSource;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.NodeId;

@@ -1,7 +1,7 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;

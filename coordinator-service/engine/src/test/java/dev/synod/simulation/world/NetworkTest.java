@@ -2,9 +2,9 @@ package dev.synod.simulation.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Overloaded;
-import dev.synod.node.Transport;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Overloaded;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.NodeSettings;
-import dev.synod.node.NodeSettings.Ledger;
-import dev.synod.node.NodeSettings.Limits;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.NodeSettings.Ledger;
+import dev.synod.node.port.NodeSettings.Limits;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.MessageLimits;

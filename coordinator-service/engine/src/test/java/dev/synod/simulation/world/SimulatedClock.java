@@ -1,6 +1,6 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.NodeClock;
+import dev.synod.node.port.NodeClock;
 import java.time.Instant;
 
 /**

@@ -1,6 +1,6 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;

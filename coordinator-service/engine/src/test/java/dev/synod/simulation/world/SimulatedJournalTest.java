@@ -2,8 +2,8 @@ package dev.synod.simulation.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Journal;
 import dev.synod.node.JournalContract;
+import dev.synod.node.port.Journal;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.NodeStatus;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.NodeStatus;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

@@ -1,9 +1,9 @@
 package dev.synod.simulation.world;
 
-import dev.synod.node.Coordinator;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.Transport;
 
 /** How nodes are joined to their world. A saboteur joins them otherwise; production code never knows. */
 public interface Wiring {

@@ -1,8 +1,8 @@
 package dev.synod.simulation.world;
 
 import dev.synod.invariant.InvariantViolation;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -26,7 +26,7 @@ class ClassCacheIT {
             assertThat(words)
                     .contains(
                             "dev.synod.service.SessionService$Lookup",
-                            "dev.synod.node.SnapshotCodec",
+                            "dev.synod.node.snapshot.SnapshotCodec",
                             "dev.synod.coordination.event.EventCodec",
                             "com.google.protobuf.DescriptorProtos$FileDescriptorProto");
         } finally {

@@ -1,7 +1,7 @@
 package dev.synod.server.ops;
 
-import dev.synod.node.NodeClock;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodeStatus;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
-import dev.synod.node.Answer;
-import dev.synod.node.CommandAnswer;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.CommandAnswer;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;

@@ -2,8 +2,8 @@ package dev.synod.server.ops;
 
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.coordination.state.StateSizes;
-import dev.synod.node.Answer;
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.Coordinator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

@@ -1,6 +1,6 @@
 package dev.synod.server.ops;
 
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.explanation.NodeProblems;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.synod.server.ops;
 
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package dev.synod.server.ops;
 
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.service.ProblemService;
 import dev.synod.service.explanation.NodeProblems;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.synod.server.ops;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.service.CommandTracer;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.synod.server.rest;
 
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.PublishRequest;
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Coordinator;
 import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.cluster.ClusterApiConfiguration;
 import dev.synod.server.rest.cluster.ClusterSettings;

@@ -1,7 +1,7 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.NodeRelease;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.WireReader;

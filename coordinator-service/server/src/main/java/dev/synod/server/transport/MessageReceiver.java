@@ -1,8 +1,8 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.AdminDecision;
-import dev.synod.node.AdminRequest;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
 import dev.synod.server.transport.wire.PeerMessages;

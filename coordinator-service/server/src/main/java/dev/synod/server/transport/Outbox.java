@@ -1,8 +1,8 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.MessageSize;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.Consensus;
+import dev.synod.node.port.MessageSize;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.Consensus;
 import dev.synod.paxos.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

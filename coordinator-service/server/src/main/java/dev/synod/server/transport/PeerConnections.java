@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import java.util.List;
 import java.util.Map;

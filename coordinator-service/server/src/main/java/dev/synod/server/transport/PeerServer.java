@@ -1,8 +1,8 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.MessageSize;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.MessageSize;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;

@@ -1,9 +1,9 @@
 package dev.synod.server.transport;
 
 import dev.synod.api.host.HostAddresses;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Certified;

@@ -1,6 +1,6 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.NodeRelease;
+import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.Certificates;
 import java.util.Map;

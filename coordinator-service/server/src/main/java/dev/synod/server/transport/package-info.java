@@ -1,5 +1,5 @@
 /**
- * Sends messages between nodes over TCP. It implements {@link dev.synod.node.Transport}.
+ * Sends messages between nodes over TCP. It implements {@link dev.synod.node.port.Transport}.
  *
  * <p>Door: {@link TcpTransport}. Imports: {@code api.host}, {@code node}, {@code paxos}, netty.
  *

@@ -10,7 +10,7 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.coordination.state.Quotas;
-import dev.synod.node.SnapshotContents;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.FeatureLevel;

@@ -2,9 +2,9 @@ package dev.synod.server.wiring;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.event.TopicTable;
-import dev.synod.node.Answer;
-import dev.synod.node.Coordinator;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Ballot;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.NodeClock;
+import dev.synod.node.port.NodeClock;
 import java.time.Instant;
 
 /** Reads the clocks of this machine. */

@@ -1,13 +1,13 @@
 package dev.synod.server.wiring;
 
 import ch.qos.logback.classic.LoggerContext;
-import dev.synod.node.Journal;
 import dev.synod.node.Node;
-import dev.synod.node.NodeClock;
 import dev.synod.node.NodeLoop;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.RandomSource;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.RandomSource;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.TraceListener;
 import dev.synod.server.archive.CircuitBreakerArchive;

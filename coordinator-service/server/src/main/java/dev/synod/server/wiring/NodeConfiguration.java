@@ -1,7 +1,7 @@
 package dev.synod.server.wiring;
 
 import dev.synod.coordination.event.TopicTable;
-import dev.synod.node.NodeSettings;
+import dev.synod.node.port.NodeSettings;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.archive.ArchiveSettings;

@@ -1,8 +1,8 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.Journal;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
+import dev.synod.node.port.Journal;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 

@@ -1,9 +1,9 @@
 package dev.synod.server.wiring;
 
 import dev.synod.coordination.StateMeter;
-import dev.synod.node.Journal;
-import dev.synod.node.MemoryJournal;
-import dev.synod.node.NodeSettings;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeSettings;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.Identity;
 import dev.synod.server.journal.PreviousNodes;

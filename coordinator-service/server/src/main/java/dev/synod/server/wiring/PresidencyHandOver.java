@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Coordinator;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

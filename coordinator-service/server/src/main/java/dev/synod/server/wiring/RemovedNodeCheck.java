@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

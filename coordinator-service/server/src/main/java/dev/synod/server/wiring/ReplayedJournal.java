@@ -1,7 +1,7 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.Journal;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;

@@ -1,8 +1,8 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.Snapshot;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.SnapshotContents;
+import dev.synod.node.port.Snapshot;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.FeatureLevel;

@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.NodeSettings;
-import dev.synod.node.TraceWriter;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.TraceWriter;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.TraceListener;
 import dev.synod.paxos.TraceListener.TraceEvent;

@@ -1,11 +1,11 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
-import dev.synod.node.NodeClock;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.Transport;
+import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.wire.WireRoundTrip;
 import dev.synod.service.RequestWaiter;

@@ -3,8 +3,8 @@ package dev.synod.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.SnapshotContents;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;

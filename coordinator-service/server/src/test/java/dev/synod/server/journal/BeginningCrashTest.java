@@ -5,7 +5,7 @@ import static dev.synod.server.journal.Desk.promise;
 import static dev.synod.server.journal.Desk.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.journal.storage.JournalRefusedException;

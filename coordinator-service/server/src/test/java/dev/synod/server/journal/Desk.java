@@ -2,7 +2,7 @@ package dev.synod.server.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Effect.Persist;

@@ -1,7 +1,7 @@
 package dev.synod.server.journal;
 
-import dev.synod.node.Journal;
 import dev.synod.node.JournalContract;
+import dev.synod.node.port.Journal;
 import dev.synod.paxos.NodeId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,7 +1,7 @@
 package dev.synod.server.journal;
 
-import dev.synod.node.Journal;
 import dev.synod.node.JournalContract;
+import dev.synod.node.port.Journal;
 import java.util.Random;
 
 /** The contract, on a disk that keeps any part of what was not forced; segments and buffers are tiny. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Slot;
 import dev.synod.server.journal.storage.JournalFailedException;

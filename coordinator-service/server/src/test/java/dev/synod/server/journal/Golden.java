@@ -1,6 +1,6 @@
 package dev.synod.server.journal;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;

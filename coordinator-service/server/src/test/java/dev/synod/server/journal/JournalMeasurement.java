@@ -1,6 +1,6 @@
 package dev.synod.server.journal;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.server.journal.file.JournalOptions;
 import dev.synod.server.journal.file.JournalSizes;

@@ -3,7 +3,7 @@ package dev.synod.server.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.server.journal.file.JournalOptions;
 import dev.synod.server.journal.storage.DiskStorage;
 import dev.synod.server.journal.storage.JournalRefusedException;

@@ -7,7 +7,7 @@ import static dev.synod.server.journal.Desk.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.server.journal.file.JournalOptions;
 import dev.synod.server.journal.file.JournalSizes;

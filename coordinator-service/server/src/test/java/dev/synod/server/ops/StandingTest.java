@@ -3,8 +3,8 @@ package dev.synod.server.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.StateMeter;
-import dev.synod.node.NodeClock;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Founders;

@@ -3,7 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

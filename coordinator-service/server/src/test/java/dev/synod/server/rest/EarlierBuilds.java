@@ -1,10 +1,10 @@
 package dev.synod.server.rest;
 
-import dev.synod.node.Journal;
 import dev.synod.node.Node;
-import dev.synod.node.NodePorts;
-import dev.synod.node.NodeSettings;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.NodeSettings;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.wiring.MachineClock;

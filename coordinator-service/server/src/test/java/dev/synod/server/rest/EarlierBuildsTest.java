@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.Transport;
+import dev.synod.node.port.Transport;
+import dev.synod.node.snapshot.SnapshotCodec;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.cli.command.SnapshotTools;
 import dev.synod.server.journal.FileJournal;

@@ -8,7 +8,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.Http.Answered;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -7,7 +7,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.Http.Answered;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
 import dev.synod.coordination.name.Position;
-import dev.synod.node.AdminDecision;
-import dev.synod.node.Answer;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.Http.Answered;
 import dev.synod.server.security.TokenHash;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.ProblemType;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,7 @@ package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.connection.TakenPlaces;
 import java.io.IOException;
 import java.time.Duration;

@@ -10,10 +10,10 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.fuzz.FuzzTarget;
-import dev.synod.node.Coordinator;
 import dev.synod.node.Node;
-import dev.synod.node.NodeClock;
-import dev.synod.node.SnapshotCodec;
+import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.NodeClock;
+import dev.synod.node.snapshot.SnapshotCodec;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.Position;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.ScriptedCoordinator.Asked;
 import dev.synod.server.rest.connection.TakenPlaces;
 import java.io.IOException;

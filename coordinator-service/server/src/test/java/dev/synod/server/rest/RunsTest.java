@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
 import dev.synod.coordination.Command;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;

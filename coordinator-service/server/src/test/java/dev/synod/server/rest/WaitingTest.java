@@ -8,7 +8,7 @@ import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import dev.synod.server.rest.connection.HeapLimits;
 import java.io.IOException;
 import java.time.Duration;

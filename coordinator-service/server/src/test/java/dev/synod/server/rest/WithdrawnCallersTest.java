@@ -5,7 +5,7 @@ import static dev.synod.server.rest.CallersUnderTest.json;
 import static dev.synod.server.rest.CallersUnderTest.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Answer;
+import dev.synod.node.port.Answer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -3,8 +3,8 @@ package dev.synod.server.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.synod.node.PeerMessage;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

@@ -7,7 +7,7 @@ import static dev.synod.server.transport.tls.Authority.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;

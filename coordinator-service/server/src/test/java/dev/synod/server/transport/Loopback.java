@@ -2,8 +2,8 @@ package dev.synod.server.transport;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.synod.node.Transport;
 import dev.synod.node.TransportContract;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.TransportSettings.Role;
 import dev.synod.server.transport.TransportSettings.Security;

@@ -1,7 +1,7 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.PeerMessage;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

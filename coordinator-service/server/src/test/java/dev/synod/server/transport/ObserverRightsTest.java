@@ -7,12 +7,12 @@ import static dev.synod.server.transport.tls.Authority.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import dev.synod.node.AdminDecision;
-import dev.synod.node.AdminRequest;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.PeerMessage.AdminAnswer;
-import dev.synod.node.PeerMessage.AskAdmin;
-import dev.synod.node.SupportedLevels;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.PeerMessage.AdminAnswer;
+import dev.synod.node.port.PeerMessage.AskAdmin;
+import dev.synod.node.port.SupportedLevels;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

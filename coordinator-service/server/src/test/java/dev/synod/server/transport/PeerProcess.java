@@ -1,7 +1,7 @@
 package dev.synod.server.transport;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.NodeId;
 import java.io.IOException;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import ch.qos.logback.classic.Level;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.PeerMessage;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;

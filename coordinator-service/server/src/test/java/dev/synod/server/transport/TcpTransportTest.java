@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
 import dev.synod.node.TransportContract.Heard;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.NodeId;

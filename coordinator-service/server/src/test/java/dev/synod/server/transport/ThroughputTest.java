@@ -2,8 +2,8 @@ package dev.synod.server.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.PeerMessage;
-import dev.synod.node.Transport;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.Transport;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.DiskId;

@@ -3,12 +3,12 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.event.TopicTable;
-import dev.synod.node.Answer;
-import dev.synod.node.MemoryJournal;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
-import dev.synod.node.NodePorts;
 import dev.synod.node.SingleNode;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodePorts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;

@@ -3,8 +3,8 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.node.MemoryJournal;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Decree;
 import dev.synod.paxos.Effect;

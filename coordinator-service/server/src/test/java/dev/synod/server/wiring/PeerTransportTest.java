@@ -2,7 +2,7 @@ package dev.synod.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Transport;
+import dev.synod.node.port.Transport;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.synod.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.StateMeter;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.NodeId;

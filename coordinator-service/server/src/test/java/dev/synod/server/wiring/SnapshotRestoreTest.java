@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.node.SnapshotCodec;
-import dev.synod.node.SnapshotContents;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.node.snapshot.SnapshotContents;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Founding;

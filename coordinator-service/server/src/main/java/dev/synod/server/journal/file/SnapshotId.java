@@ -1,6 +1,6 @@
 package dev.synod.server.journal.file;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Slot;
 import java.util.zip.CRC32C;
 

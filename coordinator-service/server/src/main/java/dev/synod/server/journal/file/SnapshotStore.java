@@ -1,6 +1,6 @@
 package dev.synod.server.journal.file;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Slot;
 import dev.synod.server.journal.storage.BackgroundTasks;
 import dev.synod.server.journal.storage.DiskFullException;

@@ -1,6 +1,6 @@
 package dev.synod.server.journal.jpa;
 
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Slot;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;

@@ -2,8 +2,8 @@ package dev.synod.server.rest.cluster;
 
 import dev.synod.api.Cluster;
 import dev.synod.api.Members;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Member;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;

@@ -1,6 +1,6 @@
 package dev.synod.server.rest.cluster;
 
-import dev.synod.node.NodeRelease;
+import dev.synod.node.port.NodeRelease;
 import dev.synod.paxos.NodeId;
 import java.util.Collections;
 import java.util.SortedMap;

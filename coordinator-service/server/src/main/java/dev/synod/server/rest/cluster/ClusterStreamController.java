@@ -4,7 +4,7 @@ import dev.synod.api.event.ClusterChanges;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.Position;
-import dev.synod.node.Coordinator;
+import dev.synod.node.port.Coordinator;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;

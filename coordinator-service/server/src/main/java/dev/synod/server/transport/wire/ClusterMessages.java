@@ -4,11 +4,11 @@ import static dev.synod.server.transport.wire.ConsensusMessages.ballot;
 import static dev.synod.server.transport.wire.ConsensusMessages.slot;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.synod.node.AdminDecision;
-import dev.synod.node.AdminRequest;
-import dev.synod.node.PeerMessage;
-import dev.synod.node.StateDigest;
-import dev.synod.node.SupportedLevels;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.AdminRequest;
+import dev.synod.node.port.PeerMessage;
+import dev.synod.node.port.StateDigest;
+import dev.synod.node.port.SupportedLevels;
 import dev.synod.paxos.DiskId;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.Member;

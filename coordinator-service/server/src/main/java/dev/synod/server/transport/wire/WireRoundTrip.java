@@ -1,6 +1,6 @@
 package dev.synod.server.transport.wire;
 
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.server.transport.v1.Wire;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

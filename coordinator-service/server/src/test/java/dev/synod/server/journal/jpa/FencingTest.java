@@ -8,7 +8,7 @@ import static dev.synod.server.journal.jpa.Rows.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.node.Journal;
+import dev.synod.node.port.Journal;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.server.journal.Identity;

@@ -1,7 +1,7 @@
 package dev.synod.server.journal.jpa;
 
-import dev.synod.node.Journal;
 import dev.synod.node.JournalContract;
+import dev.synod.node.port.Journal;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.journal.Identity;
 import dev.synod.testreport.Slow;

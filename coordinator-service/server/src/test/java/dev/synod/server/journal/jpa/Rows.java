@@ -2,8 +2,8 @@ package dev.synod.server.journal.jpa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.Journal;
-import dev.synod.node.Snapshot;
+import dev.synod.node.port.Journal;
+import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.Effect.Promised;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Cluster;
 import dev.synod.coordination.StateMeter;
-import dev.synod.node.NodeRelease;
-import dev.synod.node.NodeStatus;
+import dev.synod.node.port.NodeRelease;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Founders;

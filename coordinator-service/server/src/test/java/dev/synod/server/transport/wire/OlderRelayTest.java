@@ -3,7 +3,7 @@ package dev.synod.server.transport.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.name.SessionId;
-import dev.synod.node.PeerMessage.ReadFrom;
+import dev.synod.node.port.PeerMessage.ReadFrom;
 import dev.synod.paxos.Slot;
 import java.util.List;
 import org.junit.jupiter.api.Test;

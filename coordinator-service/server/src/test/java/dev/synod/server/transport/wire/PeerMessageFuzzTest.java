@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.synod.fuzz.FuzzTarget;
-import dev.synod.node.MessageSize;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.MessageSize;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.server.transport.v1.Wire;
 import java.io.IOException;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import dev.synod.node.MessageSize;
-import dev.synod.node.PeerMessage;
+import dev.synod.node.port.MessageSize;
+import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.Message;
 import dev.synod.paxos.Slot;
 import dev.synod.server.transport.v1.Wire;

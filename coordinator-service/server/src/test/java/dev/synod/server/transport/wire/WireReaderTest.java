@@ -2,7 +2,7 @@ package dev.synod.server.transport.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.node.NodeSettings;
+import dev.synod.node.port.NodeSettings;
 import dev.synod.server.transport.v1.Wire;
 import java.util.Collections;
 import java.util.HexFormat;

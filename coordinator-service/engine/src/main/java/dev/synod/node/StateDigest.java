@@ -1,6 +1,0 @@
-package dev.synod.node;
-
-import dev.synod.paxos.Slot;
-
-/** A checksum of the replicated state as a node has applied it through {@code slot}. Equal states have equal ones. */
-public record StateDigest(Slot slot, long value) {}

@@ -1,0 +1,32 @@
+package dev.synod.node.port;
+
+import dev.synod.coordination.name.ElectionName;
+import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.TopicName;
+
+/** The object whose changes a waiting request watches. */
+public sealed interface WatchKey extends Comparable<WatchKey> {
+
+    record OfHold(LockName lock, HoldName hold) implements WatchKey {}
+
+    /** A hold of several locks. */
+    record OfMultiHold(HoldName hold) implements WatchKey {}
+
+    record OfElection(ElectionName election) implements WatchKey {}
+
+    record OfTopic(TopicName topic) implements WatchKey {}
+
+    @Override
+    default int compareTo(WatchKey other) {
+        return switch (this) {
+            case OfHold one when other instanceof OfHold same -> one.lock().equals(same.lock())
+                    ? one.hold().compareTo(same.hold())
+                    : one.lock().compareTo(same.lock());
+            case OfMultiHold one when other instanceof OfMultiHold same -> one.hold().compareTo(same.hold());
+            case OfElection one when other instanceof OfElection same -> one.election().compareTo(same.election());
+            case OfTopic one when other instanceof OfTopic same -> one.topic().compareTo(same.topic());
+            default -> getClass().getName().compareTo(other.getClass().getName());
+        };
+    }
+}
