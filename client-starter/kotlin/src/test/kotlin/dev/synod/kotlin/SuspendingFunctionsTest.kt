@@ -7,7 +7,7 @@ import dev.synod.spring.CausalEvent
 import dev.synod.spring.DistributedLock
 import dev.synod.spring.LeaderOnly
 import dev.synod.spring.OncePerCluster
-import dev.synod.spring.aop.SynodAdvisors
+import dev.synod.spring.advisor.SynodAdvisors
 import dev.synod.test.SynodTest
 import java.time.Duration
 import java.util.concurrent.TimeUnit

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import dev.synod.spring.adapter.SynodLockProvider;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.test.housekeeping.Housekeeping;
 import dev.synod.test.housekeeping.Warehouse;
 import java.time.Duration;

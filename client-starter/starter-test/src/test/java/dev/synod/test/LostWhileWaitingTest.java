@@ -18,7 +18,7 @@ import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.NotLeaderException;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

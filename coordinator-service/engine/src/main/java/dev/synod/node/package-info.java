@@ -1,11 +1,9 @@
 /**
  * The node: one loop that connects Paxos and the coordination state with a journal, a transport and a clock.
  *
- * <p>Door: {@link Coordinator}. Imports: {@code paxos}, {@code coordination}, {@code java.util.concurrent}; no
- * framework.
+ * <p>Door: {@link Node}. Imports: {@code node.*}, {@code paxos}, {@code coordination}.
  *
- * <p>Read first: {@link Node}, then the ports {@link Journal}, {@link Transport}, {@link NodeClock}, {@link
- * RandomSource}.
+ * <p>Read first: {@link Node}, {@link NodeCore}.
  */
 @NullMarked
 package dev.synod.node;

@@ -4,7 +4,7 @@ import dev.synod.client.Locks;
 import dev.synod.client.SessionNames;
 import dev.synod.client.Timers;
 import dev.synod.spring.adapter.SynodLockProvider.Lifetime;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.synod.spring.adapter;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
-import dev.synod.spring.aop.ElectionParticipation;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.NameTemplate;
-import dev.synod.spring.aop.SynodAdvisors;
 import dev.synod.spring.boot.ElectionUser;
+import dev.synod.spring.leader.ElectionParticipation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

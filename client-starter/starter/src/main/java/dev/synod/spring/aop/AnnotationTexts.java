@@ -41,7 +41,7 @@ public final class AnnotationTexts {
      *
      * @throws MisusedAnnotationException if a setting or a bean in it does not exist
      */
-    String constant(String text, Method method) {
+    public String constant(String text, Method method) {
         return resolved(text, method, this::constant);
     }
 
@@ -61,7 +61,7 @@ public final class AnnotationTexts {
      *
      * @throws MisusedAnnotationException if it is none, or negative
      */
-    Duration duration(String attribute, String text, Method method) {
+    public Duration duration(String attribute, String text, Method method) {
         var resolved = constant(text, method).strip();
         if (SettingValues.lacksUnit(resolved)) {
             throw new MisusedAnnotationException(
@@ -111,7 +111,7 @@ public final class AnnotationTexts {
      *
      * @throws MisusedAnnotationException as {@link #name}
      */
-    NameTemplate key(String text, Method method) {
+    public NameTemplate key(String text, Method method) {
         return NameTemplate.ofResult(resolved(text, method, this::placeholders), method, this);
     }
 
@@ -120,7 +120,7 @@ public final class AnnotationTexts {
      *
      * @throws MisusedAnnotationException if the cluster would refuse each request with this name
      */
-    static void requireNotReserved(String name, Method method) {
+    public static void requireNotReserved(String name, Method method) {
         if (name.startsWith("synod.")) {
             throw new MisusedAnnotationException(
                     method,

@@ -166,17 +166,17 @@ public final class CallEnd {
     }
 
     /** The kind of the return type. */
-    ReturnKind returned() {
+    public ReturnKind returned() {
         return returned;
     }
 
     /** Converts the results, if they are publishers. */
-    PublisherResults publisher() {
+    public PublisherResults publisher() {
         return publisher.orElseThrow();
     }
 
     /** Whether a skipped call has something to return. */
-    boolean canBeSkipped() {
+    public boolean canBeSkipped() {
         return switch (returned) {
             case PRIMITIVE -> false;
             case STAGE, FUTURE -> type.isAssignableFrom(CompletableFuture.class);
@@ -198,7 +198,7 @@ public final class CallEnd {
      *
      * @throws IllegalStateException if it is a publisher, but not declared as one: nobody has subscribed yet
      */
-    boolean continuesAfter(@Nullable Object result) {
+    public boolean continuesAfter(@Nullable Object result) {
         if (result instanceof CompletionStage<?> || result instanceof Future<?>) {
             return true;
         }
@@ -250,7 +250,7 @@ public final class CallEnd {
      *
      * @param threads runs {@code over} when a stage completes
      */
-    Object follow(Object result, Executor threads, BiConsumer<@Nullable Object, @Nullable Throwable> over) {
+    public Object follow(Object result, Executor threads, BiConsumer<@Nullable Object, @Nullable Throwable> over) {
         if (result instanceof CompletionStage<?> stage) {
             return returned(stage.whenCompleteAsync(over, threads), stage);
         }
@@ -270,7 +270,7 @@ public final class CallEnd {
      * A copy of the dependent stage if the method's type allows it, or else the stage itself. If the caller could
      * complete the dependent stage, as {@code cancel} and {@code orTimeout} do, its action would never run.
      */
-    Object returned(CompletionStage<?> dependent, CompletionStage<?> stage) {
+    public Object returned(CompletionStage<?> dependent, CompletionStage<?> stage) {
         return type.isInstance(dependent) ? dependent.thenApply(value -> value) : stage;
     }
 

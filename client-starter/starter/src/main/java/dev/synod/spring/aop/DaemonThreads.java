@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /** Runs each task in a new thread, so that a slow one holds up no other. If no thread can start, the caller runs it. */
-final class DaemonThreads {
+public final class DaemonThreads {
 
     private final List<Thread> started = new ArrayList<>();
 
-    void run(String name, Runnable task) {
+    public void run(String name, Runnable task) {
         try {
             var thread = new Thread(task, name);
             thread.setDaemon(true);
@@ -27,7 +27,7 @@ final class DaemonThreads {
     }
 
     /** Waits for the tasks, at most for {@code patience} in all. */
-    void awaitEnd(Duration patience) {
+    public void awaitEnd(Duration patience) {
         var deadline = System.nanoTime() + patience.toNanos();
         try {
             for (var thread : started) {

@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * Knows the methods that a framework calls, and whose normal return it takes for work that was done. All types are
  * named by text, because the application may not have them.
  */
-final class FrameworkCalls {
+public final class FrameworkCalls {
 
     private static final List<String> OF_REQUESTS = List.of(
             "org.springframework.web.bind.annotation.RequestMapping",
@@ -40,7 +40,7 @@ final class FrameworkCalls {
     private FrameworkCalls() {}
 
     /** Refuses an annotation that would guard the creation of a bean, and not its work. */
-    static void requireNoFactory(Method method) {
+    public static void requireNoFactory(Method method) {
         if (has(method, List.of(Bean.class.getName()))) {
             throw new MisusedAnnotationException(
                     method,
@@ -75,7 +75,7 @@ final class FrameworkCalls {
     }
 
     /** A schedule's call that may not run is skipped, but a request's must fail. */
-    static void requireNoScheduledRequest(Method method) {
+    public static void requireNoScheduledRequest(Method method) {
         if (has(method, OF_REQUESTS) && has(method, List.of(Scheduled.class.getName()))) {
             throw new MisusedAnnotationException(
                     method,

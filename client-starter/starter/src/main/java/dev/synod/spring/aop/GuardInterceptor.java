@@ -14,7 +14,7 @@ public final class GuardInterceptor implements MethodInterceptor {
     private final MethodGuardFactory guards;
     private final Map<Class<?>, Map<Method, MethodGuard>> made = new ConcurrentHashMap<>();
 
-    GuardInterceptor(MethodGuardFactory guards) {
+    public GuardInterceptor(MethodGuardFactory guards) {
         this.guards = guards;
     }
 
@@ -26,7 +26,7 @@ public final class GuardInterceptor implements MethodInterceptor {
     }
 
     /** Creates the guard now, so that errors in the annotation are found at start-up. */
-    void prepare(Method method, Class<?> target) {
+    public void prepare(Method method, Class<?> target) {
         guard(method, target);
     }
 

@@ -13,7 +13,7 @@ import reactor.util.context.ContextView;
  * commit if the subscriber cancels, so the subscription must keep its lease until then. The same holds for an event
  * that is being published, or the next holder's could overtake it. Needs Reactor.
  */
-final class InnerCommits {
+public final class InnerCommits {
 
     private static final SubscriptionLocal<InnerCommits> OUTER = new SubscriptionLocal<>(InnerCommits.class);
 
@@ -26,7 +26,7 @@ final class InnerCommits {
     }
 
     /** Those of the subscription around the one that begins now. */
-    static Optional<InnerCommits> around(ContextView context) {
+    public static Optional<InnerCommits> around(ContextView context) {
         return OUTER.around(context);
     }
 
@@ -41,7 +41,7 @@ final class InnerCommits {
                 CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new)), true));
     }
 
-    void add(CompletableFuture<?> end) {
+    public void add(CompletableFuture<?> end) {
         pending.add(end);
         var unused = end.thenRun(() -> pending.removeIf(CompletableFuture::isDone));
         outer.ifPresent(around -> around.add(end));

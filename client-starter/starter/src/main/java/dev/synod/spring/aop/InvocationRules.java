@@ -12,9 +12,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Checks that an annotation's attributes fit each other and the method. */
-record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, Class<? extends Lease> lease) {
+public record InvocationRules(Otherwise otherwise, String fallback, WhenLost whenLost, Class<? extends Lease> lease) {
 
-    LeaseInvocation guard(Method method, Class<?> target, LeaseSource source) {
+    public LeaseInvocation guard(Method method, Class<?> target, LeaseSource source) {
         var end = CallEnd.of(method, target);
         var refused = FrameworkCalls.otherwise(method, target, otherwise, lease == Leadership.class);
         if (refused == Otherwise.SKIP && !end.canBeSkipped()) {

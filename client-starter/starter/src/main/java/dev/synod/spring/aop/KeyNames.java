@@ -40,7 +40,7 @@ public final class KeyNames {
     }
 
     /** The text itself, or else its beginning and its digest if it is longer than {@code longest}. */
-    static String shortened(String text, int longest) {
+    public static String shortened(String text, int longest) {
         return text.length() <= longest ? text : digested(text, longest - DIGEST);
     }
 

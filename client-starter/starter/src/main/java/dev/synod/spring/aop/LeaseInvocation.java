@@ -29,7 +29,7 @@ import org.springframework.aop.support.AopUtils;
  *
  * @param isOuter whether another annotation of the method asks for a lease after this one
  */
-record LeaseInvocation(
+public record LeaseInvocation(
         Method method,
         LeaseSource source,
         CallEnd end,

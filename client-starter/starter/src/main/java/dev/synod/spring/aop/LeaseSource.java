@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the leases under which the calls of a method run. */
-interface LeaseSource {
+public interface LeaseSource {
 
     /**
      * The lease of a call; empty if the call may not run in this process now. Pass each lease to {@link #leave} once.

@@ -4,7 +4,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether and how each call of one method runs. */
-interface MethodGuard {
+public interface MethodGuard {
 
     @Nullable Object call(MethodInvocation invocation) throws Throwable;
 }

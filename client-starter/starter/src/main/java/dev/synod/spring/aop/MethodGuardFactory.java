@@ -3,7 +3,7 @@ package dev.synod.spring.aop;
 import java.lang.reflect.Method;
 
 /** Creates the guard of a method from its annotation, and checks the annotation. */
-interface MethodGuardFactory {
+public interface MethodGuardFactory {
 
     /**
      * Creates the guard of a method in its target class.

@@ -14,7 +14,7 @@ public final class MisusedAnnotationException extends IllegalStateException {
         this(named(method), problem, remedy);
     }
 
-    MisusedAnnotationException(String annotated, String problem, String remedy) {
+    public MisusedAnnotationException(String annotated, String problem, String remedy) {
         super(annotated + " " + problem + ". " + remedy);
         this.problem = annotated + " " + problem + ".";
         this.remedy = remedy;

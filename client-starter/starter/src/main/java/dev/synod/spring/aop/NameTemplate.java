@@ -124,7 +124,7 @@ public final class NameTemplate {
     }
 
     /** The text for these arguments and this result. */
-    String of(@Nullable Object[] arguments, Object result) {
+    public String of(@Nullable Object[] arguments, Object result) {
         return constant.orElseGet(() -> {
             var context = context(arguments);
             context.setVariable(RESULT, result);

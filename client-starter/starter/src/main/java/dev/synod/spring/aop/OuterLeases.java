@@ -28,7 +28,7 @@ public final class OuterLeases {
 
     private static final ThreadLocal<@Nullable OuterLeases> PASSED = new ThreadLocal<>();
 
-    /** The annotations inside of the one that provides each kind of lease, as {@link SynodAdvisors} orders them. */
+    /** The annotations inside of the one that provides each kind of lease, as {@code SynodAdvisors} orders them. */
     private static final Map<Class<? extends Lease>, List<Class<? extends Annotation>>> INSIDE = Map.of(
             Leadership.class, List.of(OncePerCluster.class, DistributedLock.class, ClusterConcurrencyLimit.class),
             ClaimedRun.class, List.of(DistributedLock.class, ClusterConcurrencyLimit.class),

@@ -18,7 +18,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Converts a method's results to Reactor's types and back. Loaded only if Reactor is on the class path. */
-final class PublisherResults {
+public final class PublisherResults {
 
     private final ReactiveAdapter adapter;
 
@@ -45,7 +45,7 @@ final class PublisherResults {
     }
 
     /** Calls a method without arguments, and waits until its work is over. */
-    void await(Method method, Object target) throws InvocationTargetException, IllegalAccessException {
+    public void await(Method method, Object target) throws InvocationTargetException, IllegalAccessException {
         var work = KotlinDetector.isSuspendingFunction(method)
                 ? suspending(method, target)
                 : flux(method.invoke(target, new Object[method.getParameterCount()]));
@@ -73,7 +73,7 @@ final class PublisherResults {
         return adapter.isMultiValue();
     }
 
-    boolean isNoValue() {
+    public boolean isNoValue() {
         return adapter.isNoValue();
     }
 
@@ -81,12 +81,12 @@ final class PublisherResults {
         return adapter.isMultiValue() || adapter.supportsEmpty();
     }
 
-    Flux<Object> flux(@Nullable Object result) {
+    public Flux<Object> flux(@Nullable Object result) {
         return result == null ? Flux.empty() : Flux.from(adapter.toPublisher(result));
     }
 
     /** The method's own type. A single value is passed on when the work behind it has completed. */
-    Object of(Flux<Object> work) {
+    public Object of(Flux<Object> work) {
         return adapter.fromPublisher(adapter.isMultiValue() ? work : work.singleOrEmpty());
     }
 }

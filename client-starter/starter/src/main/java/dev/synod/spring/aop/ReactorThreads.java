@@ -10,7 +10,7 @@ import reactor.core.scheduler.Schedulers;
  * The threads in which subscriptions wait for Synod. Reactor's shared ones are only ten for each core, and the
  * application may need them all. Loaded only if Reactor is on the class path.
  */
-final class ReactorThreads {
+public final class ReactorThreads {
 
     /** How many platform threads wait or release at once. Further subscriptions wait for a thread first. */
     private static final int MOST = Math.max(1_000, Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
@@ -27,7 +27,8 @@ final class ReactorThreads {
     static final Scheduler RELEASING = create("synod-releases");
 
     /** Few, because the time limit of an event begins when it has a thread. Otherwise a burst would lose events. */
-    static final Scheduler PUBLISHING = platformThreads("synod-publishes", Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
+    public static final Scheduler PUBLISHING =
+            platformThreads("synod-publishes", Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE);
 
     private ReactorThreads() {}
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of return types. They decide when a call is over, and what a skipped call returns. */
-enum ReturnKind {
+public enum ReturnKind {
     VALUE,
     PRIMITIVE,
     OPTIONAL,

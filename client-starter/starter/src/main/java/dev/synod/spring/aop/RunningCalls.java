@@ -8,23 +8,23 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts calls, so that a shutdown can wait for the running ones, and stop those that ask for it. */
-final class RunningCalls {
+public final class RunningCalls {
 
     private final LongAdder begun = new LongAdder();
     private final LongAdder ended = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final Set<Runnable> interruptions = ConcurrentHashMap.newKeySet();
 
-    void begin() {
+    public void begin() {
         begun.increment();
     }
 
-    void end() {
+    public void end() {
         ended.increment();
     }
 
     /** Runs the action once, if the lease is lost or a shutdown stops waiting. Run the result to cancel this. */
-    Runnable onLost(Lease lease, Runnable action) {
+    public Runnable onLost(Lease lease, Runnable action) {
         Runnable once = new Runnable() {
             @Override
             public void run() {
@@ -39,13 +39,13 @@ final class RunningCalls {
     }
 
     /** Runs the actions of {@link #onLost}. Each has a thread: a cancelled stage runs the application's stages. */
-    void interrupt() {
+    public void interrupt() {
         var threads = new DaemonThreads();
         interruptions.forEach(action -> threads.run("synod-interrupts", action));
     }
 
     /** Returns an executor whose tasks count as calls while they run. */
-    Executor counting(Executor threads) {
+    public Executor counting(Executor threads) {
         return task -> threads.execute(() -> {
             begin();
             try {
@@ -57,28 +57,28 @@ final class RunningCalls {
     }
 
     /** Call this instead of {@link #end} if the call may not run. */
-    void refuse() {
+    public void refuse() {
         refused.increment();
     }
 
     /** Number of calls that ran and have ended. */
-    long ended() {
+    public long ended() {
         return ended.sum();
     }
 
     /** Number of calls that were not allowed to run. */
-    long refused() {
+    public long refused() {
         return refused.sum();
     }
 
     /** Reads the ended calls first: a call that ends in between then counts as running, which is safe. */
-    boolean areOver() {
+    public boolean areOver() {
         var over = ended.sum() + refused.sum();
         return over == begun.sum();
     }
 
     /** Waits for all running calls. Returns whether they ended in time. */
-    boolean awaitEnd(Duration patience) {
+    public boolean awaitEnd(Duration patience) {
         return Polling.until(this::areOver, patience);
     }
 }

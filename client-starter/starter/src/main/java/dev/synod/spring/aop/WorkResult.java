@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * @param failure why the work has failed or was rolled back
  * @param skipped why the work was not done at all
  */
-record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
+public record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
 
-    static final WorkResult DONE = new WorkResult(Optional.empty(), Optional.empty());
+    public static final WorkResult DONE = new WorkResult(Optional.empty(), Optional.empty());
 
     /** Causes may form a circle. */
     private static final int DEEPEST_CAUSE = 20;
@@ -32,13 +32,13 @@ record WorkResult(Optional<Throwable> failure, Optional<String> skipped) {
     }
 
     /** Whether the work was not done because a lease was lost. */
-    boolean isBrokenOff() {
+    public boolean isBrokenOff() {
         var causes = Stream.iterate(failure.orElse(null), Objects::nonNull, Throwable::getCause).limit(DEEPEST_CAUSE);
         return skipped.isPresent()
                 || causes.anyMatch(cause -> cause instanceof LeaseLostException || cause instanceof SynodException);
     }
 
-    static WorkResult skipped(String reason) {
+    public static WorkResult skipped(String reason) {
         return new WorkResult(Optional.empty(), Optional.of(reason));
     }
 

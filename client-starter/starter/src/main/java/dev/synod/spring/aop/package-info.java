@@ -1,10 +1,10 @@
 /**
- * Intercepts calls of annotated methods: checks whether they may run in this process, and runs them under a lease.
+ * Intercepts calls of annotated methods, and runs them under a lease, whatever they return.
  *
- * <p>Door: {@link SynodAdvisors}, {@link CurrentLease}. Imports: {@code spring}, {@code client},
- * {@code spring.transaction}, Spring's AOP.
+ * <p>Door: {@link GuardInterceptor}, {@link CurrentLease}. Imports: {@code spring}, {@code client},
+ * {@code spring.transaction}.
  *
- * <p>Read first: {@link LeaseInvocation}, {@link LeaseSource}; then {@link CallEnd} and {@link Schedule}.
+ * <p>Read first: {@link LeaseInvocation}, {@link LeaseSource}, {@link CallEnd}.
  */
 @NullMarked
 package dev.synod.spring.aop;

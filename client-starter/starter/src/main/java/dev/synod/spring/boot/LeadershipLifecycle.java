@@ -2,8 +2,8 @@ package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
 import dev.synod.client.Timers;
-import dev.synod.spring.aop.AbandonedRuns;
-import dev.synod.spring.aop.ElectionRegistry;
+import dev.synod.spring.job.AbandonedRuns;
+import dev.synod.spring.leader.ElectionRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;

@@ -4,9 +4,9 @@ import dev.synod.api.ProblemType;
 import dev.synod.client.SessionNames;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodException;
-import dev.synod.spring.aop.ElectionParticipation;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.NameTemplate;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.leader.ElectionParticipation;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 

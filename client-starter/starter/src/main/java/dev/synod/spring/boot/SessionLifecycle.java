@@ -2,8 +2,8 @@ package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
 import dev.synod.client.SessionKeeper;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.Polling;
-import dev.synod.spring.aop.SynodAdvisors;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.synod.spring.listener;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
-import dev.synod.spring.aop.DrainedLead;
+import dev.synod.spring.leader.DrainedLead;
 import java.time.Duration;
 import java.util.Optional;
 

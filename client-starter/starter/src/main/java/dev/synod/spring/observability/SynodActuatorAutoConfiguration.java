@@ -3,7 +3,7 @@ package dev.synod.spring.observability;
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.client.SynodSession;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.listener.Listeners;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.synod.spring.observability;
 import dev.synod.client.Elections;
 import dev.synod.client.SynodSession;
 import dev.synod.client.rest.TraceHeader;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.listener.Deliveries;
 import dev.synod.spring.observability.ObservedBeans.ObservedDeliveries;

@@ -6,6 +6,8 @@ import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.MachineTimers;
+import dev.synod.spring.leader.ElectionParticipation;
+import dev.synod.spring.leader.ElectionRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

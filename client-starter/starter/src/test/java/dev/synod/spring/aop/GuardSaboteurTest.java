@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
+import dev.synod.spring.leader.ElectionParticipation;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Consumer;

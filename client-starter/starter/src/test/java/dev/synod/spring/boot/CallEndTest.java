@@ -13,7 +13,7 @@ import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Observable;

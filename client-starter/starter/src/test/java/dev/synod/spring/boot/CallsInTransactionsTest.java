@@ -2,7 +2,7 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Timeout;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
-import dev.synod.spring.aop.ElectionRegistry;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
+import dev.synod.spring.leader.ElectionRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;

@@ -6,7 +6,7 @@ import dev.synod.client.LeaseLostException;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.adapter.SynodLeaderInitiator;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

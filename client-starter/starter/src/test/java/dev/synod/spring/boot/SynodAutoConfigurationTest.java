@@ -10,7 +10,7 @@ import dev.synod.client.Locks;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodSession;
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.observability.SynodActuatorAutoConfiguration;
 import java.net.URI;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.observability.ElectionReport.Place;
 import dev.synod.spring.observability.SynodActuatorAutoConfiguration.SessionContributor;

@@ -10,7 +10,7 @@ import dev.synod.client.SessionLocks;
 import dev.synod.client.SynodException;
 import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

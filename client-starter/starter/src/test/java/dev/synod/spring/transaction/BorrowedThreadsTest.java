@@ -6,7 +6,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.spring.DistributedLock;
-import dev.synod.spring.aop.SynodAdvisors;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -87,7 +87,8 @@ public final class ConsensusDriver {
     private Optional<Ballot> presided = Optional.empty();
 
     /** @param wake causes another turn; any thread may call it */
-    public ConsensusDriver(NodeSettings settings, NodePorts ports, Listener listener, NodeCounters counters, Runnable wake) {
+    public ConsensusDriver(
+            NodeSettings settings, NodePorts ports, Listener listener, NodeCounters counters, Runnable wake) {
         this.ports = ports;
         this.listener = listener;
         this.counters = counters;

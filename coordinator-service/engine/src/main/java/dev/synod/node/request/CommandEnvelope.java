@@ -132,7 +132,8 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
      * @param acquire the command, if it asks for one lock
      * @param isOfPresident whether only a president submits such a command, and no client
      */
-    public record EncodedCommand(Decree.Payload payload, long told, Optional<Command.Acquire> acquire, boolean isOfPresident) {
+    public record EncodedCommand(
+            Decree.Payload payload, long told, Optional<Command.Acquire> acquire, boolean isOfPresident) {
 
         /**
          * The largest command in bytes. Even with a full window before it, a Promise then fits into the 16 MiB that the

@@ -1,0 +1,188 @@
+package dev.synod.spring.advisor;
+
+import dev.synod.client.Elections;
+import dev.synod.client.Events;
+import dev.synod.client.Locks;
+import dev.synod.client.Runs;
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodSession;
+import dev.synod.client.Timers;
+import dev.synod.spring.CausalEvent;
+import dev.synod.spring.ClusterConcurrencyLimit;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
+import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.GuardInterceptor;
+import dev.synod.spring.aop.RunningCalls;
+import dev.synod.spring.event.CausalEventGuardFactory;
+import dev.synod.spring.job.LeaderJobs;
+import dev.synod.spring.job.OncePerClusterGuardFactory;
+import dev.synod.spring.job.ScheduledRunGuard;
+import dev.synod.spring.leader.ElectionRegistry;
+import dev.synod.spring.leader.LeaderOnlyGuardFactory;
+import dev.synod.spring.lock.ClusterConcurrencyLimitGuardFactory;
+import dev.synod.spring.lock.DistributedLockGuardFactory;
+import dev.synod.spring.lock.LockSource;
+import dev.synod.spring.transaction.TransactionalLocks;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Creates the advisors for annotated methods. Their order, from the outside in: {@code @LeaderOnly},
+ * {@code @OncePerCluster}, {@code @DistributedLock}, {@code @ClusterConcurrencyLimit}, the transaction,
+ * {@code @CausalEvent}. So a call that waits for a lock does not count as working. A lock is acquired before the
+ * transaction begins, and released after it has committed. The transaction knows the event before it commits, and
+ * publishes it before its other listeners are called.
+ */
+public final class SynodAdvisors {
+
+    /** Order of the outermost advisor; transactions are at {@link Ordered#LOWEST_PRECEDENCE}. */
+    public static final int ORDER = Ordered.LOWEST_PRECEDENCE - 1000;
+
+    private final Supplier<TransactionalLocks> locks;
+    private final ElectionRegistry registry;
+    private final RunningCalls running = new RunningCalls();
+    private final OncePerClusterGuardFactory jobs;
+    private final LeaderJobs leaderJobs;
+    private final Map<Class<? extends Annotation>, GuardInterceptor> interceptors;
+
+    public SynodAdvisors(Ports ports, AnnotationTexts texts) {
+        locks = SingletonSupplier.of(() -> TransactionalLocks.of(ports.locks().get()));
+        registry = new ElectionRegistry(ports.elections());
+        var threads = running.counting(ports.threads()); // they also run what depends on a stage
+        jobs = new OncePerClusterGuardFactory(
+                new ScheduledRunGuard.Context(
+                        ports.runs(), ports.session(), ports.timers(), ports.clock(), running, threads),
+                texts);
+        leaderJobs = new LeaderJobs(
+                new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports.client(), ports.threads());
+        var context = new LockSource.Context(locks, running, texts, threads);
+        interceptors = Map.of(
+                LeaderOnly.class,
+                new GuardInterceptor(jobs.behind(leaderJobs)),
+                OncePerCluster.class,
+                new GuardInterceptor(jobs),
+                DistributedLock.class,
+                new GuardInterceptor(new DistributedLockGuardFactory(context)),
+                ClusterConcurrencyLimit.class,
+                new GuardInterceptor(new ClusterConcurrencyLimitGuardFactory(context)),
+                CausalEvent.class,
+                new GuardInterceptor(new CausalEventGuardFactory(ports.events(), ports.threads(), texts)));
+    }
+
+    /**
+     * The beans that the annotations use. Each is looked up on first use.
+     *
+     * @param clock decides to which firing a call belongs
+     * @param threads for work that waits for Synod without a calling thread
+     */
+    public record Ports(
+            Supplier<Elections> elections,
+            Supplier<Locks> locks,
+            Supplier<Runs> runs,
+            Supplier<Events> events,
+            Supplier<SynodClient> client,
+            Supplier<SynodSession> session,
+            Supplier<Timers> timers,
+            Clock clock,
+            Executor threads) {}
+
+    public DefaultPointcutAdvisor leaderOnly() {
+        return advisor(LeaderOnly.class, ORDER);
+    }
+
+    public DefaultPointcutAdvisor oncePerCluster() {
+        return advisor(OncePerCluster.class, ORDER + 1);
+    }
+
+    public DefaultPointcutAdvisor distributedLock() {
+        return advisor(DistributedLock.class, ORDER + 2);
+    }
+
+    public DefaultPointcutAdvisor concurrencyLimit() {
+        return advisor(ClusterConcurrencyLimit.class, ORDER + 3);
+    }
+
+    /** At the same order as the transaction's advisor: define it after that one, so that it is inside. */
+    public DefaultPointcutAdvisor causalEvent() {
+        return advisor(CausalEvent.class, Ordered.LOWEST_PRECEDENCE);
+    }
+
+    public ElectionRegistry elections() {
+        return registry;
+    }
+
+    /** The locks of annotated calls. Locks taken through them are kept and shared as those of the calls. */
+    public TransactionalLocks locks() {
+        return locks.get();
+    }
+
+    /** Waits for running calls under locks and for scheduled runs. Returns whether they ended in time. */
+    public boolean awaitCalls(Duration patience) {
+        return running.awaitEnd(patience);
+    }
+
+    /** Stops the running calls under locks that have asked for it by {@code whenLost}. */
+    public void interruptCalls() {
+        running.interrupt();
+    }
+
+    /** The names of the jobs with {@code @OncePerCluster}. */
+    public Set<String> jobNames() {
+        return jobs.names();
+    }
+
+    /** The names of the jobs in which leaders record the firings of their other cron methods. */
+    public List<String> leaderJobNames() {
+        return leaderJobs.ownNames();
+    }
+
+    public OncePerClusterGuardFactory jobs() {
+        return jobs;
+    }
+
+    public LeaderJobs leaderJobs() {
+        return leaderJobs;
+    }
+
+    public List<Class<? extends Annotation>> annotations() {
+        return List.of(
+                LeaderOnly.class,
+                OncePerCluster.class,
+                DistributedLock.class,
+                ClusterConcurrencyLimit.class,
+                CausalEvent.class,
+                Fenced.class);
+    }
+
+    /** Reads the annotation of a method now, so that errors are found at start-up. */
+    public void prepare(Class<? extends Annotation> annotation, Method method, Class<?> target) {
+        var interceptor = interceptors.get(annotation);
+        if (interceptor != null) {
+            interceptor.prepare(method, target);
+        }
+    }
+
+    private DefaultPointcutAdvisor advisor(Class<? extends Annotation> annotation, int order) {
+        var interceptor = interceptors.get(annotation);
+        if (interceptor == null) {
+            throw new IllegalStateException("no interceptor for " + annotation);
+        }
+        var advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, annotation, true), interceptor);
+        advisor.setOrder(order);
+        return advisor;
+    }
+}

@@ -1,0 +1,123 @@
+package dev.synod.spring.event;
+
+import dev.synod.api.clock.CausalContext;
+import dev.synod.client.CausalContextHolder;
+import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
+import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.transaction.TransactionEnd;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.DirectFieldAccessor;
+
+/**
+ * Publishes the results of one method as events.
+ *
+ * @param topic uses the arguments
+ * @param key uses the arguments and the result
+ */
+record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type, Optional<NameTemplate> key) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResultPublisher.class);
+
+    /**
+     * Begins a call with these arguments.
+     *
+     * @throws IllegalArgumentException if they produce no valid topic
+     */
+    Call begin(@Nullable Object[] arguments) {
+        return new Call(this, topic.of(arguments), arguments.clone());
+    }
+
+    /** One call of the method. */
+    static final class Call {
+
+        private final ResultPublisher how;
+        private final String topic;
+        private final @Nullable Object[] arguments;
+
+        private Call(ResultPublisher how, String topic, @Nullable Object[] arguments) {
+            this.how = how;
+            this.topic = topic;
+            this.arguments = arguments;
+        }
+
+        /** Publishes the result, after the commit if there is a transaction. Ignores null and empty Optionals. */
+        void tell(@Nullable Object result) {
+            publication(result).ifPresent(this::publishAfterCommit);
+        }
+
+        /** Throws if the result gives no valid event. Call it before the commit, so that the work is rolled back. */
+        private Optional<Publication> publication(@Nullable Object result) {
+            var value = result == null ? null : valueOf(result);
+            if (value == null) {
+                return Optional.empty();
+            }
+            var key = how.key().map(template -> template.of(arguments, value)).filter(text -> !text.isEmpty());
+            return Optional.of(new Publication(how.type(), key, value));
+        }
+
+        /** Kotlin's types are known by name, because they may not be on the class path. */
+        private static @Nullable Object valueOf(Object result) {
+            if (result instanceof Optional<?> optional) {
+                return optional.orElse(null);
+            }
+            var value = result.getClass().getName().equals("kotlin.Result")
+                    ? new DirectFieldAccessor(result).getPropertyValue("value")
+                    : result;
+            return value == null || value.getClass().getName().equals("kotlin.Result$Failure") ? null : value;
+        }
+
+        private void publishAfterCommit(Publication publication) {
+            var known = CausalContextHolder.current(); // a listener's context ends before its transaction
+            TransactionEnd.afterCommit(new Runnable() {
+                @Override
+                public void run() {
+                    CausalContextHolder.learn(known);
+                    publish(publication);
+                }
+
+                @Override
+                public String toString() {
+                    return Call.this.toString();
+                }
+            });
+        }
+
+        /** The work is done, so its event is due even in an interrupted thread, whose connection would close. */
+        private void publish(Publication publication) {
+            boolean wasInterrupted = Thread.interrupted();
+            try {
+                how.events().get().publish(topic, publication);
+            } finally {
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        @Override
+        public String toString() {
+            return how.type() + " in " + topic;
+        }
+
+        /**
+         * Makes the event now, and returns a task that publishes it as {@link #tell} does. The task may run in another
+         * thread than the call's: {@code known} is the call's causal context.
+         */
+        Runnable prepare(CausalContext known, @Nullable Object result) {
+            Optional<Publication> publication;
+            try {
+                publication = publication(result);
+            } catch (RuntimeException e) { // it fails a stage, which the caller may ignore
+                LOG.error("the event {} is not published: {}", this, e.getMessage());
+                throw e;
+            }
+            return () -> CausalContextHolder.runWith(
+                    known.merge(CausalContextHolder.current()), () -> publication.ifPresent(this::publishAfterCommit));
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.synod.spring.job;
+
+import dev.synod.api.ProblemType;
+import dev.synod.api.Run;
+import dev.synod.client.SynodException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes over runs that other processes of the application have abandoned. For each job, one thread waits at Synod for
+ * such runs; all processes try to claim them, and one gets each. Runs that were due more than an hour ago are ignored
+ * if two later firings have been due since. A run of the last day may just have been long, so for it this time counts
+ * from its abandonment.
+ *
+ * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
+ * tried again whenever a run of its job begins or ends. It is also tried after a second, and then less and less often:
+ * this process may have had no session.
+ */
+public final class AbandonedRuns {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
+    private static final Duration POLL = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
+
+    /** An older run that is abandoned now probably comes from a restored backup, and was finished long ago. */
+    private static final Duration LONGEST_RUN = Duration.ofDays(1);
+
+    /** Each run keeps its thread until it ends, and further runs wait for one. */
+    private static final int AT_ONCE = 100;
+
+    private final OncePerClusterGuardFactory jobs;
+    private final ScheduledRunGuard.Context context;
+    private final Executor executor;
+    private final Semaphore free = new Semaphore(AT_ONCE);
+    private final Map<String, Watch> watches = new HashMap<>();
+    private boolean isStarted;
+
+    /** @param executor waits for the runs and executes them */
+    public AbandonedRuns(OncePerClusterGuardFactory jobs, Executor executor) {
+        this.executor = executor;
+        this.jobs = jobs;
+        context = jobs.context();
+    }
+
+    /** Starts to wait for the runs of the application's jobs, also of those whose beans are created later. */
+    public synchronized void start() {
+        isStarted = true;
+        jobs.onJob(this::watch);
+    }
+
+    private synchronized void watch(ScheduledRunGuard guard) {
+        if (isStarted && !watches.containsKey(guard.job().name())) {
+            var watch = new Watch(guard);
+            watches.put(guard.job().name(), watch);
+            executor.execute(watch);
+        }
+    }
+
+    /** Takes over no more runs. Runs that have begun continue. */
+    public synchronized void stop() {
+        isStarted = false;
+        watches.values().forEach(Watch::stop);
+        watches.clear();
+    }
+
+    /** Waits for the runs of one job from one start to the next stop. */
+    private final class Watch implements Runnable {
+
+        private final ScheduledRunGuard guard;
+        private final String job;
+        private volatile boolean isStopped;
+        private @Nullable Thread thread;
+        private boolean hasWarned;
+
+        Watch(ScheduledRunGuard guard) {
+            this.guard = guard;
+            job = guard.job().name();
+        }
+
+        @Override
+        public void run() {
+            on(Thread.currentThread());
+            try {
+                follow();
+            } catch (UnsupportedOperationException unknown) {
+                LOG.debug("the application's own Runs knows no abandoned runs of {}", job);
+            } catch (RuntimeException | VirtualMachineError unreachable) {
+                if (!isStopped) {
+                    followLater(unreachable);
+                }
+            } finally {
+                on(null);
+            }
+        }
+
+        private void follow() {
+            long tried = 0;
+            var wait = POLL;
+            while (!isStopped) {
+                var found = context.runs().get().repeatable(job, tried, wait);
+                var recent = found.runs().stream().filter(this::isRecent).toList();
+                if (recent.isEmpty()) {
+                    wait = POLL;
+                } else {
+                    wait = found.position() == tried ? Collections.min(List.of(wait.multipliedBy(2), POLL)) : PAUSE;
+                }
+                // A paused job shows no runs, and its resumption changes none.
+                tried = found.runs().isEmpty() ? 0 : found.position();
+                for (int run = recent.size() - 1; run >= 0 && !isStopped; run--) {
+                    takeOver(recent.get(run).firing());
+                }
+            }
+        }
+
+        private boolean isRecent(Run run) {
+            var abandoned = run.finishedAt().orElse(run.firing());
+            var worked = Duration.between(run.firing(), abandoned);
+            boolean mayBeLong = !worked.isNegative() && worked.compareTo(LONGEST_RUN) <= 0;
+            return guard.firings().isRecent(mayBeLong ? abandoned : run.firing(), context.clock().instant());
+        }
+
+        private void takeOver(Instant firing) {
+            free.acquireUninterruptibly();
+            executor.execute(() -> {
+                try {
+                    guard.takeOver(firing);
+                } catch (RuntimeException e) {
+                    LOG.warn("could not take over the run of {} for {}", job, firing, e);
+                } finally {
+                    free.release();
+                }
+            });
+        }
+
+        private void followLater(Throwable failure) {
+            boolean isForbidden =
+                    failure instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
+            if (isForbidden && !hasWarned) {
+                hasWarned = true;
+                LOG.warn("this process may not read the runs of {}, so it does not repeat those of processes that have"
+                        + " died. Give its caller the right jobs:read for this job", job);
+            }
+            var pause = isForbidden ? PAUSE_IF_FORBIDDEN : PAUSE;
+            LOG.debug("cannot read the runs of {}, trying again in {}", job, pause, failure);
+            context.timers().get().after(pause, () -> executor.execute(this));
+        }
+
+        /** Remembers the thread to interrupt. It belongs to a pool, so no interruption may reach it after the wait. */
+        private synchronized void on(@Nullable Thread now) {
+            if (now == null) {
+                Thread.interrupted();
+            }
+            thread = now;
+        }
+
+        synchronized void stop() {
+            isStopped = true;
+            if (thread != null) {
+                thread.interrupt();
+            }
+        }
+    }
+}

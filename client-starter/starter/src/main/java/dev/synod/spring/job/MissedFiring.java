@@ -1,0 +1,81 @@
+package dev.synod.spring.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The newest firing of one job that nobody could claim when it was due. It is tried as soon as this process has a
+ * session and may run the job, and then less and less often, until it is settled or no longer recent.
+ */
+final class MissedFiring {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MissedFiring.class);
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+
+    private final Job job;
+    private final ScheduledRunGuard.Context context;
+    private final AtomicReference<@Nullable Instant> missed = new AtomicReference<>();
+
+    MissedFiring(Job job, ScheduledRunGuard.Context context) {
+        this.job = job;
+        this.context = context;
+    }
+
+    /** What has the firings. */
+    interface Job {
+
+        Schedule firings();
+
+        boolean mayRun();
+
+        /** Claims the firing and runs it. Calls {@link #settle} unless a later claim could succeed. */
+        void takeOver(Instant firing);
+    }
+
+    /** Replaces the missed firing, unless that is as new. */
+    void note(Instant firing) {
+        var before = missed.getAndUpdate(known -> known == null || known.isBefore(firing) ? firing : known);
+        if (before == null || before.isBefore(firing)) {
+            attemptAfter(Duration.ZERO, firing, PAUSE);
+        }
+    }
+
+    /** Stops trying, if this is the missed firing. */
+    void settle(Instant firing) {
+        missed.updateAndGet(known -> firing.equals(known) ? null : known);
+    }
+
+    /** Stops trying, if the missed firing is older than this one. */
+    void settleBefore(Instant firing) {
+        missed.updateAndGet(known -> known != null && known.isBefore(firing) ? null : known);
+    }
+
+    private void attemptAfter(Duration delay, Instant firing, Duration nextPause) {
+        context.timers().get().after(delay, () -> {
+            if (firing.equals(missed.get())) {
+                context.threads().execute(() -> attempt(firing, nextPause));
+            }
+        });
+    }
+
+    private void attempt(Instant firing, Duration pause) {
+        if (!job.firings().isRecent(firing, context.clock().instant())) {
+            settle(firing);
+        } else if (context.session().get().session().isEmpty() || !job.mayRun()) {
+            // A claim would wait for the session, and a newer firing may be missed in that time.
+            attemptAfter(PAUSE, firing, PAUSE);
+        } else {
+            try {
+                job.takeOver(firing);
+            } catch (RuntimeException e) {
+                LOG.warn("the missed firing {} could not be made up", firing, e);
+            }
+            attemptAfter(pause, firing, pause.compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : pause);
+        }
+    }
+}

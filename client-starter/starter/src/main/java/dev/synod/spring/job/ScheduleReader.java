@@ -1,0 +1,97 @@
+package dev.synod.spring.job;
+
+import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.MisusedAnnotationException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
+
+/** Reads the schedule of a method from its {@link Scheduled} annotations, with the parsers that Spring uses. */
+record ScheduleReader(AnnotationTexts texts) {
+
+    /** @throws MisusedAnnotationException if an annotation has no firing times, or there is none */
+    Schedule firings(Method method) {
+        var annotations = annotations(method);
+        if (annotations.isEmpty()) {
+            throw new MisusedAnnotationException(
+                    method, "is @OncePerCluster with no @Scheduled", "Add @Scheduled, with cron or fixedRate.");
+        }
+        var rates = new ArrayList<Duration>();
+        for (var scheduled : annotations) {
+            if (texts.constant(scheduled.cron()).isEmpty()) {
+                rates.add(rate(scheduled, method));
+            }
+        }
+        var cron = cron(method);
+        if (rates.isEmpty()) {
+            return cron.isPresent() ? cron.get() : new Schedule.ByHand();
+        }
+        return cron.isEmpty() && rates.size() == 1
+                ? new Schedule.Rate(rates.get(0))
+                : new Schedule.Several(cron, rates);
+    }
+
+    /** The firings of the method's cron expressions; empty if it has none, or only disabled ones. */
+    Optional<Schedule.Cron> cron(Method method) {
+        var expressions = new ArrayList<Schedule.Cron.InZone>();
+        for (var scheduled : annotations(method)) {
+            var expression = texts.constant(scheduled.cron());
+            if (!expression.isEmpty() && !expression.equals(Scheduled.CRON_DISABLED)) {
+                expressions.add(new Schedule.Cron.InZone(CronExpression.parse(expression), zone(scheduled)));
+            }
+        }
+        return expressions.isEmpty() ? Optional.empty() : Optional.of(new Schedule.Cron(expressions));
+    }
+
+    /** Spring schedules an overriding method by its own annotations alone, if it has any. */
+    private static Set<Scheduled> annotations(Method method) {
+        var own = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
+        return own.isEmpty()
+                ? AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+                : own;
+    }
+
+    private ZoneId zone(Scheduled scheduled) {
+        var zone = texts.constant(scheduled.zone());
+        return zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId();
+    }
+
+    private Duration rate(Scheduled scheduled, Method method) {
+        if (scheduled.fixedDelay() >= 0 || !texts.constant(scheduled.fixedDelayString()).isEmpty()) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "is @OncePerCluster with a fixedDelay. That delay begins at the end of the previous run, so other"
+                            + " processes cannot know when the method is due",
+                    "Use fixedRate or cron, or use @LeaderOnly.");
+        }
+        var unit = scheduled.timeUnit().toChronoUnit();
+        var text = texts.constant(scheduled.fixedRateString());
+        var rate = text.isEmpty()
+                ? Duration.of(scheduled.fixedRate(), unit)
+                : duration(text, DurationFormat.Unit.fromChronoUnit(unit), method);
+        if (rate.isNegative() || rate.isZero()) {
+            throw new MisusedAnnotationException(
+                    method, "is @OncePerCluster, but has neither cron nor a positive fixedRate", "Set one of them.");
+        }
+        return rate;
+    }
+
+    private static Duration duration(String text, DurationFormat.Unit unit, Method method) {
+        try {
+            return DurationFormatterUtils.detectAndParse(text, unit);
+        } catch (IllegalArgumentException e) {
+            throw new MisusedAnnotationException(
+                    method, "has the fixedRate '" + text + "', which is not a duration", "Write 500ms, 1m30s or PT5S.");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * Runs each firing of a schedule once: {@code @OncePerCluster}, and the cron methods of a leader.
+ *
+ * <p>Door: {@link OncePerClusterGuardFactory}, {@link JobRunner}. Imports: {@code spring.aop}, {@code spring.leader},
+ * {@code client}.
+ *
+ * <p>Read first: {@link ScheduledRunGuard}, {@link Schedule}.
+ */
+@NullMarked
+package dev.synod.spring.job;
+
+import org.jspecify.annotations.NullMarked;

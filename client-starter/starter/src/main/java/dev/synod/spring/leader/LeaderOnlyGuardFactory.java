@@ -1,0 +1,50 @@
+package dev.synod.spring.leader;
+
+import dev.synod.client.Leadership;
+import dev.synod.spring.LeaderOnly;
+import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.InvocationRules;
+import dev.synod.spring.aop.LeaseSource;
+import dev.synod.spring.aop.MethodGuard;
+import dev.synod.spring.aop.MethodGuardFactory;
+import java.lang.reflect.Method;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/** Creates the guards of methods with {@link LeaderOnly}. */
+public final class LeaderOnlyGuardFactory implements MethodGuardFactory {
+
+    private final ElectionRegistry registry;
+    private final AnnotationTexts texts;
+
+    public LeaderOnlyGuardFactory(ElectionRegistry registry, AnnotationTexts texts) {
+        this.registry = registry;
+        this.texts = texts;
+    }
+
+    @Override
+    public MethodGuard of(Method method, Class<?> target) {
+        return of(method, target, election(method));
+    }
+
+    /** The guard of a method that gets its lead through another source. */
+    public MethodGuard of(Method method, Class<?> target, LeaseSource source) {
+        var annotation = annotation(method);
+        return new InvocationRules(
+                        annotation.otherwise(), annotation.fallback(), annotation.whenLost(), Leadership.class)
+                .guard(method, target, source);
+    }
+
+    public ElectionParticipation election(Method method) {
+        var name = texts.constantName(annotation(method).value(), method);
+        AnnotationTexts.requireNotReserved(name, method);
+        return registry.of(name);
+    }
+
+    private static LeaderOnly annotation(Method method) {
+        var annotation = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
+        if (annotation == null) {
+            throw new IllegalArgumentException("not @LeaderOnly: " + method);
+        }
+        return annotation;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.synod.spring.lock;
+
+import dev.synod.client.HeldLock;
+import dev.synod.client.LockOptions;
+import dev.synod.client.LockOptions.Mode;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
+import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.InvocationRules;
+import dev.synod.spring.aop.MethodGuard;
+import dev.synod.spring.aop.MethodGuardFactory;
+import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.aop.RefreshAdvisor;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/** Creates the guards of methods with {@link DistributedLock}. */
+public final class DistributedLockGuardFactory implements MethodGuardFactory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DistributedLockGuardFactory.class);
+
+    private final LockSource.Context context;
+
+    public DistributedLockGuardFactory(LockSource.Context context) {
+        this.context = context;
+    }
+
+    @Override
+    public MethodGuard of(Method method, Class<?> target) {
+        var annotation = AnnotatedElementUtils.findMergedAnnotation(method, DistributedLock.class);
+        if (annotation == null) {
+            throw new IllegalArgumentException("not @DistributedLock: " + method);
+        }
+        var name = context.texts().name(annotation.name(), method);
+        AnnotationTexts.requireNotReserved(name.toString(), method);
+        var options = options(annotation, method);
+        var wait = context.texts().duration("waitAtMost", annotation.waitAtMost(), method);
+        warnOfLostRepeats(method, options.lockDelay(), wait);
+        var source = new LockSource(name, options, wait, RefreshAdvisor.isWanted(method), context);
+        return new InvocationRules(annotation.otherwise(), annotation.fallback(), annotation.whenLost(), HeldLock.class)
+                .guard(method, target, source);
+    }
+
+    /** The same expiry abandons a run and begins the delay. The next attempt would end without the lock. */
+    private static void warnOfLostRepeats(Method method, Duration delay, Duration wait) {
+        var job = AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class);
+        if (job != null && job.maxAttempts() > 1 && !delay.isZero() && delay.compareTo(wait) >= 0) {
+            LOG.warn(
+                    "{} is not repeated if its process dies. Set a waitAtMost that is longer than its lockDelay",
+                    MisusedAnnotationException.named(method));
+        }
+    }
+
+    private LockOptions options(DistributedLock annotation, Method method) {
+        var delay = context.texts().duration("lockDelay", annotation.lockDelay(), method);
+        if (annotation.mode() != Mode.EXCLUSIVE && AnnotatedElementUtils.hasAnnotation(method, Fenced.class)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "is @Fenced, but its lock has mode = " + annotation.mode()
+                            + ". It has several holders, and the newest one would fence the others",
+                    "Use an exclusive lock, or remove @Fenced.");
+        }
+        try {
+            return new LockOptions(annotation.mode(), annotation.permits(), delay);
+        } catch (IllegalArgumentException e) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has a @DistributedLock that no cluster grants: " + e.getMessage(),
+                    "Set permits only with mode = PERMIT, and a lockDelay of up to 60s.");
+        }
+    }
+}

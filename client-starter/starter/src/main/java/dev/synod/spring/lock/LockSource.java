@@ -1,0 +1,114 @@
+package dev.synod.spring.lock;
+
+import dev.synod.api.ProblemType;
+import dev.synod.client.Lease;
+import dev.synod.client.LockOptions;
+import dev.synod.client.LockOptions.Mode;
+import dev.synod.client.LockUnavailableException;
+import dev.synod.client.SynodException;
+import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.LeaseSource;
+import dev.synod.spring.aop.NameTemplate;
+import dev.synod.spring.aop.RunningCalls;
+import dev.synod.spring.aop.WorkResult;
+import dev.synod.spring.transaction.LockUse;
+import dev.synod.spring.transaction.TransactionalLocks;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Acquires a lock for each call; its name may depend on the arguments. */
+public final class LockSource implements LeaseSource {
+
+    private final NameTemplate name;
+    private final LockOptions options;
+    private final Duration wait;
+    private final boolean protectsData;
+    private final Supplier<TransactionalLocks> locks;
+    private final RunningCalls running;
+    private final Executor threads;
+
+    LockSource(NameTemplate name, LockOptions options, Duration wait, boolean protectsData, Context context) {
+        this.name = name;
+        this.options = options;
+        this.wait = wait;
+        this.protectsData = protectsData;
+        locks = () -> context.locks().get().writtenAs(name.toString());
+        running = context.running();
+        threads = context.threads();
+    }
+
+    /** What all annotations that acquire locks have in common. */
+    public record Context(
+            Supplier<TransactionalLocks> locks, RunningCalls running, AnnotationTexts texts, Executor threads) {}
+
+    @Override
+    public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
+        var lock = name.of(arguments);
+        running.begin();
+        Optional<LockUse> held = Optional.empty();
+        try {
+            held = protectsData
+                    ? locks.get().tryAcquireForData(lock, options, wait)
+                    : locks.get().tryAcquireForCall(lock, options, wait);
+            return held;
+        } catch (SynodException.Refused refused) {
+            if (options.mode() == Mode.PERMIT && refused.type() == ProblemType.HOLD_CONFLICT) {
+                // During a deployment, other processes may still use the lock in another mode.
+                return Optional.empty();
+            }
+            throw refused;
+        } finally {
+            if (held.isEmpty()) {
+                running.end();
+            }
+        }
+    }
+
+    @Override
+    public void leave(Lease lease, WorkResult result) {
+        try {
+            ((LockUse) lease).release();
+        } finally {
+            running.end();
+        }
+    }
+
+    @Override
+    public Runnable continueElsewhere(Lease lease) {
+        return ((LockUse) lease).continueElsewhere();
+    }
+
+    @Override
+    public RuntimeException refusal(@Nullable Object[] arguments) {
+        return options.mode() == Mode.PERMIT
+                ? new LockUnavailableException(
+                        name.of(arguments),
+                        wait,
+                        "all " + options.permits()
+                                + " permits are in use, or others use it with another number or mode")
+                : locks.get().unavailable(name.of(arguments), wait);
+    }
+
+    @Override
+    public Runnable onLost(Lease lease, Runnable action) {
+        return running.onLost(lease, action);
+    }
+
+    @Override
+    public boolean isExclusive() {
+        return options.mode() == Mode.EXCLUSIVE;
+    }
+
+    @Override
+    public boolean waits() {
+        return true;
+    }
+
+    @Override
+    public Executor threads() {
+        return threads;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.synod.spring.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.spring.aop.AnnotationTexts;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Is each {@code @Scheduled} with firing times read as Spring reads it? */
+class ScheduleReaderTest {
+
+    private static final Instant FRIDAY_NOON = Instant.parse("2026-03-13T12:00:00Z");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            abbreviatedZone | cron 0 0 2 * * * in Asia/Kolkata
+            shortOffset     | cron 0 0 2 * * * in +08:00
+            otherSpelling   | cron 0 0 2 * * MON in UTC
+            compositeRate   | every PT1M30S
+            rateInItsUnit   | every PT5M
+            emptySettings   | every PT5S
+            partlyDisabled  | every PT10S
+            week            | cron 0 0 10 * * SAT,SUN in UTC; cron 0 0 8 * * MON-FRI in UTC
+            rateAndCron     | cron 25 0 12 * * * in UTC; every PT10S
+            """)
+    void hasOneTextForWhatFiresAlike(String method, String text) throws Exception {
+        assertThat(schedule(method).text()).isEqualTo(text);
+    }
+
+    @Test
+    void severalExpressionsFireAtTheTimesOfEach() throws Exception {
+        assertThat(firingsOfCalls("week", 0, 22 * 3_600, 68 * 3_600))
+                .containsExactly(-4L * 3_600, 22L * 3_600, 68L * 3_600);
+    }
+
+    @Test
+    void aRateBesideAnExpressionLosesNoFiring() throws Exception {
+        assertThat(firingsOfCalls("rateAndCron", 7, 17, 25, 27, 37)).containsExactly(0L, 10L, 25L, 20L, 30L);
+    }
+
+    @Test
+    void twoRatesLoseNoFiring() throws Exception {
+        assertThat(firingsOfCalls("twoRates", 9, 9, 19, 29, 34, 39, 49, 59, 59))
+                .containsExactly(0L, 0L, 10L, 20L, 25L, 30L, 40L, 50L, 50L);
+    }
+
+    @Test
+    void aDelayBesideAnExpressionIsRefused() {
+        assertThatThrownBy(() -> schedule("delayAndCron")).hasMessageContaining("with a fixedDelay");
+    }
+
+    /** All times are seconds after noon of a Friday. */
+    private static List<Long> firingsOfCalls(String method, Integer... calls) throws Exception {
+        var schedule = schedule(method);
+        return Stream.of(calls)
+                .map(call -> schedule.at(FRIDAY_NOON.plusSeconds(call)).getEpochSecond() - FRIDAY_NOON.getEpochSecond())
+                .toList();
+    }
+
+    private static Schedule schedule(String method) throws Exception {
+        var beans = new DefaultListableBeanFactory();
+        beans.addEmbeddedValueResolver(new StandardEnvironment()::resolvePlaceholders);
+        return new ScheduleReader(new AnnotationTexts(beans)).firings(Methods.class.getMethod(method));
+    }
+
+    interface Methods {
+
+        @Scheduled(cron = "0 0 2 * * *", zone = "IST")
+        void abbreviatedZone();
+
+        @Scheduled(cron = "0 0 2 * * *", zone = "GMT+8:00")
+        void shortOffset();
+
+        @Scheduled(cron = "0  0 2 ? * mon ", zone = "Etc/UTC")
+        void otherSpelling();
+
+        @Scheduled(fixedRateString = "1m30s")
+        void compositeRate();
+
+        @Scheduled(fixedRateString = "5", timeUnit = TimeUnit.MINUTES)
+        void rateInItsUnit();
+
+        @Scheduled(cron = "${job.cron:}", fixedDelayString = "${job.delay:}", fixedRateString = "${job.rate:5s}")
+        void emptySettings();
+
+        @Scheduled(cron = "-")
+        @Scheduled(fixedRate = 10_000)
+        void partlyDisabled();
+
+        @Scheduled(cron = "0 0 8 * * MON-FRI", zone = "UTC")
+        @Scheduled(cron = "0 0 10 * * SAT,SUN", zone = "UTC")
+        void week();
+
+        @Scheduled(fixedRate = 10_000)
+        @Scheduled(cron = "25 0 12 * * *", zone = "UTC")
+        void rateAndCron();
+
+        @Scheduled(fixedRate = 10_000)
+        @Scheduled(fixedRate = 25_000)
+        void twoRates();
+
+        @Scheduled(fixedDelay = 10_000)
+        @Scheduled(cron = "0 0 2 * * *")
+        void delayAndCron();
+    }
+}
