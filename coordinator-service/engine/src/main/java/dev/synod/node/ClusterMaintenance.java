@@ -150,7 +150,7 @@ final class ClusterMaintenance {
 
     /** A node whose state is not that of the majority neither presides, nor gives its state to others. */
     private void heedDifference() {
-        consensus.votingRight().setPresides(digests.difference().isEmpty());
+        consensus.votingRight().setDifference(digests.difference());
         snapshots.setDifference(digests.difference());
     }
 

@@ -131,8 +131,10 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         do {
             expiries.proposeDue(now);
             forwardOrPropose();
-            if (commands.size() == 0 || maintenance.willCompact() || !consensus.deliverBeforeSync()) {
-                consensus.persistThenSpeak(maintenance.willCompact());
+            if (maintenance.willCompact()) {
+                consensus.persistAllThenSpeak();
+            } else if (commands.size() == 0 || !consensus.deliverBeforeSync()) {
+                consensus.persistThenSpeak();
             }
             answerConfirmed();
         } while (hasWork() && ports.clock().nanos() - now < heartbeat); // even with a slow disk, timers must run
@@ -160,7 +162,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         var relay = consensus.presidency().flatMap(detours::relayTo);
         consensus.heartbeatDue(relay, beat -> readPositions.beatSent(beat, consensus.chosenThrough()));
         reads.heartbeatDue(now);
-        detours.heartbeatDue(consensus.isVoter(), this::isMember, now);
+        detours.heartbeatDue(consensus::isVoter, this::isMember, now);
         proposals.ifPresent(CommandBatches::heartbeatDue);
         proposals.filter(it -> it.forwarded().isFull()).ifPresent(full -> transfer.openAgain(isOpen(), now));
         maintenance.heartbeatDue(now);
@@ -253,7 +255,7 @@ final class NodeCore implements ConsensusDriver.Listener, ClusterMaintenance.Hos
         if (!consensus.votingRight().hasLevel()) {
             return; // the message may say something that this release does not know
         }
-        detours.heard(from, isMember(from), now);
+        detours.heard(from, this::isMember, now);
         detours.onMessage(from, from, message, now);
         handle(from, message);
     }

@@ -121,7 +121,7 @@ public final class ConsensusDriver {
         }
         perform(right.begin(initial));
         perform(paxos.finishRestore());
-        persistThenSpeak(true);
+        persistAllThenSpeak();
         counters.ballots().set(0); // restored ballots were opened before this start
     }
 
@@ -314,11 +314,18 @@ public final class ConsensusDriver {
     /**
      * Makes all new records durable with one sync, and only then sends the messages (invariant PERSIST_FIRST). Handles
      * messages to itself at once, and repeats all this until nothing is left but a sync in the journal's thread.
-     *
-     * @param wait whether to wait for such a sync too
      */
-    public void persistThenSpeak(boolean wait) {
-        boolean waits = noticeConfiguration() || wait;
+    public void persistThenSpeak() {
+        persistThenSpeak(noticeConfiguration());
+    }
+
+    /** As {@link #persistThenSpeak()}, but also waits for a sync in the journal's thread. */
+    public void persistAllThenSpeak() {
+        noticeConfiguration();
+        persistThenSpeak(true);
+    }
+
+    private void persistThenSpeak(boolean waits) {
         while (writer.isDue(waits) || delivery.isDue()) {
             boolean hadRoom = !writer.isDiskFull();
             boolean hasRoom = writer.persist(waits);
@@ -337,7 +344,7 @@ public final class ConsensusDriver {
         }
     }
 
-    /** Delivers chosen decrees instead of {@link #persistThenSpeak}, if its sync can wait a turn. See decision 16. */
+    /** Delivers chosen decrees instead of {@link #persistThenSpeak()}, if its sync can wait a turn. See decision 16. */
     public boolean deliverBeforeSync() {
         boolean isEarly = delivery.isDue() && !hasConfigurationChanged() && writer.postponeSync();
         if (isEarly) {
@@ -369,7 +376,7 @@ public final class ConsensusDriver {
         perform(paxos.endTurn());
         count();
         if (noticeConfiguration()) {
-            persistThenSpeak(true);
+            persistAllThenSpeak();
         }
     }
 

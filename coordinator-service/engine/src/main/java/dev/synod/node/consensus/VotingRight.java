@@ -4,6 +4,7 @@ import dev.synod.node.port.AdminDecision;
 import dev.synod.node.port.Journal;
 import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
+import dev.synod.node.port.StateDigest;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.DiskHistory;
 import dev.synod.paxos.DiskId;
@@ -214,9 +215,9 @@ public final class VotingRight {
         check();
     }
 
-    /** Sets whether this node's state is right. If not, it votes but never presides. */
-    public void setPresides(boolean isRight) {
-        presides = isRight;
+    /** Sets the majority's digest, if this node's state differs from it. Then the node votes but never presides. */
+    public void setDifference(Optional<StateDigest> difference) {
+        presides = difference.isEmpty();
     }
 
     boolean mayPreside() {

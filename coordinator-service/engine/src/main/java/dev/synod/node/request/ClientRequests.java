@@ -68,6 +68,8 @@ public final class ClientRequests {
     }
 
     /**
+     * Notes the time of this turn, and what this node can answer in it.
+     *
      * @param notServing why this node must refuse every request; empty if it serves
      * @param notApplying why it applies no more decrees, and so can only answer local reads; empty if it applies them
      */

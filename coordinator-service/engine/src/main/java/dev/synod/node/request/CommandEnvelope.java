@@ -114,7 +114,7 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
         return new RequestId(new NodeId(buffer.getInt()), buffer.getLong(), buffer.getLong());
     }
 
-    /** @throws RuntimeException if the payload is no command that this node can read */
+    /** Throws a {@link RuntimeException} if the payload is no command that this node can read. */
     public static CommandEnvelope decode(Decree.Payload payload) {
         var buffer = ByteBuffer.wrap(payload.bytes());
         int level = buffer.get();

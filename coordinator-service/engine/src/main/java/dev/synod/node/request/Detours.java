@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -148,8 +149,8 @@ public final class Detours implements Transport {
     }
 
     /** Notes that a message came directly from a node. */
-    public void heard(NodeId node, boolean isMember, long now) {
-        if (isMember) {
+    public void heard(NodeId node, Predicate<NodeId> isMember, long now) {
+        if (isMember.test(node)) {
             heard.put(node, now);
             unanswered.remove(node);
         }
@@ -170,8 +171,8 @@ public final class Detours implements Transport {
     }
 
     /** Forgets old detours, so that the direct way is tried again, and those through nodes that are no members now. */
-    public void heartbeatDue(boolean votes, Predicate<NodeId> isMember, long now) {
-        isVoter = votes;
+    public void heartbeatDue(BooleanSupplier votes, Predicate<NodeId> isMember, long now) {
+        isVoter = votes.getAsBoolean();
         lastHeartbeat = now;
         detours.entrySet().removeIf(entry -> {
             boolean isOver = entry.getValue().until() - now < 0

@@ -36,7 +36,7 @@ public final class ReadPositionQueue {
     private List<Confirmed> confirmed = new ArrayList<>();
     private int weight;
 
-    /** @param through the read position, if the sender itself has confirmed the ballot */
+    /** Adds a question. {@code through} is the read position, if the sender itself has confirmed the ballot */
     public void add(Ask ask, Optional<Slot> through) {
         if (weight >= MOST) {
             return;

@@ -133,7 +133,7 @@ public final class SnapshotService {
 
     // ---- taking
 
-    /** @param known the last slot that a peer says it knows */
+    /** Takes a snapshot if one is overdue. {@code known} is the last slot that a peer says it knows. */
     public void heartbeatDue(long now, Function<NodeId, Slot> known) {
         // Only where the last chance was missed: see delivered.
         if ((needsMark() || isDue(3 * settings.limits().ledger().slots() / 2)) && mayTake(now)) {
