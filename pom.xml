@@ -49,6 +49,7 @@
     <module>client-starter/client</module>
     <module>coordinator-service/engine</module>
     <module>spec</module>
+    <module>coordinator-service/cli</module>
     <module>coordinator-service/server</module>
     <module>coordinator-service/processes</module>
     <module>client-starter/starter</module>
@@ -135,6 +136,11 @@
       <dependency>
         <groupId>dev.synod</groupId>
         <artifactId>synod-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

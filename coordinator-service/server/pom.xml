@@ -11,7 +11,7 @@
 
   <artifactId>synod-server</artifactId>
   <name>Synod server</name>
-  <description>The server: journal, transport, REST API and command line around the engine.</description>
+  <description>The server: journal, transport and REST API around the engine. Its jar has the command line too.</description>
 
   <properties>
     <!-- Many applications stay in the tests' heap. The serial collector would stop all tests for up to 2 s. -->
@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.synod</groupId>
-      <artifactId>synod-client</artifactId>
+      <artifactId>synod-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -75,12 +75,6 @@
       <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- For the latencies of ./synod bench. Micrometer brings the same version, which Spring Boot does not manage. -->
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-      <version>2.2.2</version>
-    </dependency>
     <!-- Shows the API's page in a browser: files, no classes. -->
     <dependency>
       <groupId>org.webjars</groupId>
@@ -114,10 +108,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
 
     <!-- Authentication of the API's callers. Starts only if callers are set: see application.yaml. -->
@@ -169,6 +159,13 @@
     <dependency>
       <groupId>dev.synod</groupId>
       <artifactId>synod-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.synod</groupId>
+      <artifactId>synod-cli</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -3,6 +3,7 @@ package dev.synod.server;
 import dev.synod.server.cli.SynodCli;
 import dev.synod.server.rest.RestConfiguration;
 import dev.synod.server.transport.NameCache;
+import dev.synod.server.wiring.CallerTokens;
 import dev.synod.server.wiring.ServerLauncher;
 import dev.synod.server.wiring.SnapshotRestore;
 import java.util.List;
@@ -19,6 +20,9 @@ public class SynodServer {
     public static void main(String[] args) {
         NameCache.keepBriefly();
         SynodCli.run(
-                args, settings -> ServerLauncher.server(SynodServer.class, List.of(settings)), new SnapshotRestore());
+                args,
+                settings -> ServerLauncher.server(SynodServer.class, List.of(settings)),
+                new SnapshotRestore(),
+                new CallerTokens());
     }
 }

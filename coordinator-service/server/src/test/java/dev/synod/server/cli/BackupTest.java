@@ -10,6 +10,7 @@ import dev.synod.paxos.DiskId;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
+import dev.synod.server.wiring.SnapshotRestore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class BackupTest {
     }
 
     private FakeInstance.Run backUp(long slot) {
-        try (var instance = new FakeInstance()) {
+        try (var instance = new FakeInstance(new SnapshotRestore())) {
             return instance.serves("/v1/cluster/snapshot", snapshotThrough(slot)).run("snapshot", file().toString());
         }
     }

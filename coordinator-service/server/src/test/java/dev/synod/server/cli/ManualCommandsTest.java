@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.synod.server.house.Readme;
-import dev.synod.server.wiring.SnapshotRestore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ class ManualCommandsTest {
         }
 
         assertThat(commands).isNotEmpty().allSatisfy(words -> {
-            var line = SynodCli.line(new SnapshotRestore(), words.getFirst());
+            var line = FakeTools.line(words.getFirst());
             assertThatCode(() -> line.parseArgs(words.toArray(String[]::new))).doesNotThrowAnyException();
         });
     }

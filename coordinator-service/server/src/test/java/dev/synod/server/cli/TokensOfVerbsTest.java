@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.SynodServer;
 import dev.synod.server.cli.process.ExitCode;
-import dev.synod.server.wiring.SnapshotRestore;
 import dev.synod.testreport.Jvm;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,7 +84,7 @@ class TokensOfVerbsTest {
 
     private static Said run(String... arguments) {
         var said = new StringWriter();
-        var line = SynodCli.line(new SnapshotRestore()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+        var line = FakeTools.line("").setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
         return new Said(line.execute(arguments), said.toString());
     }
 

@@ -72,7 +72,7 @@ class WrongFilesTest {
     /** Does not start, since it has no certificate. */
     private String webhook(String option) {
         var said = new StringWriter();
-        SynodCli.line(new SnapshotRestore(), "webhook")
+        FakeTools.line("webhook")
                 .setErr(new PrintWriter(said))
                 .execute("webhook", "--sidecars=" + directory, "--tls=" + directory, option);
         return said.toString();
@@ -80,7 +80,7 @@ class WrongFilesTest {
 
     private String restore(Path backup) {
         var said = new StringWriter();
-        int exitCode = SynodCli.line(new SnapshotRestore(), "restore")
+        int exitCode = FakeTools.line(new SnapshotRestore(), "restore")
                 .setErr(new PrintWriter(said))
                 .execute("restore", backup.toString(), "--node-id=1", "--cluster-id=new", "--members=1=a:7172",
                         "--data-dir=" + directory.resolve("data"));

@@ -32,8 +32,9 @@ import picocli.CommandLine;
  * which takes longer than most verbs. So it gets only the verb that the user typed.
  *
  * @param backups for the verbs that read and restore snapshots
+ * @param tokens for the verb that creates tokens
  */
-record Verbs(SnapshotTools backups) implements CommandLine.IFactory {
+record Verbs(SnapshotTools backups, TokenTools tokens) implements CommandLine.IFactory {
 
     private static final Map<String, Class<?>> CLASSES = classes();
 
@@ -89,6 +90,9 @@ record Verbs(SnapshotTools backups) implements CommandLine.IFactory {
     public <K> K create(Class<K> type) throws Exception {
         if (type == SnapshotCommand.class) {
             return type.cast(new SnapshotCommand(backups));
+        }
+        if (type == TokenCommand.class) {
+            return type.cast(new TokenCommand(tokens));
         }
         return type == RestoreCommand.class
                 ? type.cast(new RestoreCommand(backups))

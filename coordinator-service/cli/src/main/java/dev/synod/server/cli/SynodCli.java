@@ -53,8 +53,9 @@ public final class SynodCli {
      *
      * @param server starts a node with settings of the form {@code --property=value}
      * @param backups reads and restores snapshots
+     * @param tokens creates tokens for callers
      */
-    public static void run(String[] arguments, Consumer<String[]> server, SnapshotTools backups) {
+    public static void run(String[] arguments, Consumer<String[]> server, SnapshotTools backups, TokenTools tokens) {
         var settings = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
         if (arguments.length > 0 && arguments[0].equals("server") && ServerCommand.areSettings(settings)) {
             ParentWatch.watchIfAsked();
@@ -63,31 +64,26 @@ public final class SynodCli {
             System.exit(new HealthCommand().call()); // without the parser, which costs more than the check
         } else {
             var verb = arguments.length == 0 ? "" : arguments[0];
-            System.exit(verb.equals(REHEARSAL) ? rehearse(settings, backups) : line(backups, verb).execute(arguments));
+            var verbs = new Verbs(backups, tokens);
+            System.exit(verb.equals(REHEARSAL) ? rehearse(settings, verbs) : line(verbs, verb).execute(arguments));
         }
     }
 
     /** Executes several verbs in this process, with {@code ,} between them. */
-    private static int rehearse(String[] words, SnapshotTools backups) {
+    private static int rehearse(String[] words, Verbs verbs) {
         int worst = 0;
         for (int from = 0; from < words.length; ) {
             var arguments = Arrays.stream(words, from, words.length)
                     .takeWhile(word -> !word.equals(","))
                     .toArray(String[]::new);
-            worst = Math.max(worst, line(backups, words[from]).execute(arguments));
+            worst = Math.max(worst, line(verbs, words[from]).execute(arguments));
             from += arguments.length + 1;
         }
         return worst;
     }
 
-    /** Creates the parser for all verbs. */
-    static CommandLine line(SnapshotTools backups) {
-        return line(backups, "");
-    }
-
     /** Creates the parser for one verb, or for all if there is none with this name. */
-    static CommandLine line(SnapshotTools backups, String verb) {
-        var verbs = new Verbs(backups);
+    static CommandLine line(Verbs verbs, String verb) {
         var line = new CommandLine(new SynodCli(), verbs);
         verbs.addTo(line, verb);
         return line.registerConverter(Duration.class, OptionValues::duration)

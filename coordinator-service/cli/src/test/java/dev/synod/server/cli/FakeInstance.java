@@ -2,7 +2,7 @@ package dev.synod.server.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.synod.server.wiring.SnapshotRestore;
+import dev.synod.server.cli.command.SnapshotTools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +25,7 @@ import org.springframework.util.function.ThrowingSupplier;
 final class FakeInstance implements AutoCloseable {
 
     private final HttpServer server;
+    private final SnapshotTools backups;
     private final ConcurrentHashMap<String, Supplier<String>> answers = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
@@ -32,6 +33,12 @@ final class FakeInstance implements AutoCloseable {
     record Run(int exitCode, String said) {}
 
     FakeInstance() {
+        this(new FakeTools());
+    }
+
+    /** @param backups checks the snapshots that verbs fetch */
+    FakeInstance(SnapshotTools backups) {
+        this.backups = backups;
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException noPort) {
@@ -94,7 +101,7 @@ final class FakeInstance implements AutoCloseable {
         var writer = new PrintWriter(said);
         var line = new ArrayList<>(List.of(arguments));
         line.add(place, "--url=" + url());
-        var verbs = SynodCli.line(new SnapshotRestore(), arguments[0]).setOut(writer).setErr(writer);
+        var verbs = FakeTools.line(backups, arguments[0]).setOut(writer).setErr(writer);
         return new Run(verbs.execute(line.toArray(String[]::new)), said.toString());
     }
 

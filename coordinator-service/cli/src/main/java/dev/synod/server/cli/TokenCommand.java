@@ -1,8 +1,5 @@
 package dev.synod.server.cli;
 
-import dev.synod.server.security.InvalidCallersException;
-import dev.synod.server.security.NewCaller;
-import dev.synod.server.security.TokenHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,6 +49,12 @@ final class TokenCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
+    private final TokenTools tokens;
+
+    TokenCommand(TokenTools tokens) {
+        this.tokens = tokens;
+    }
+
     /** Converts a number of days, as in {@code 90d}. */
     private static final class Days implements CommandLine.ITypeConverter<Duration> {
 
@@ -70,13 +73,13 @@ final class TokenCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var end = Optional.ofNullable(expires).map(life -> Instant.now().plus(life).truncatedTo(ChronoUnit.SECONDS));
-        var secret = TokenHash.fresh();
         try {
-            spec.commandLine().getOut().print(new NewCaller(name, rights, end).entry(secret));
+            var token = tokens.create(name, rights, end);
+            spec.commandLine().getOut().print(token.entry());
             spec.commandLine().getOut().flush();
-            spec.commandLine().getErr().println(secret);
+            spec.commandLine().getErr().println(token.secret());
             return 0;
-        } catch (InvalidCallersException wrong) {
+        } catch (IllegalArgumentException wrong) {
             throw new CommandLine.ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()));
         }
     }

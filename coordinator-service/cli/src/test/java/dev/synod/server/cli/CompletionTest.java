@@ -2,7 +2,6 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.wiring.SnapshotRestore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -59,7 +58,7 @@ class CompletionTest {
         var script = new StringWriter();
         var arguments = new ArrayList<>(List.of("completion", "bash"));
         arguments.addAll(List.of(options));
-        var verbs = SynodCli.line(new SnapshotRestore(), "completion").setOut(new PrintWriter(script));
+        var verbs = FakeTools.line("completion").setOut(new PrintWriter(script));
         assertThat(verbs.execute(arguments.toArray(String[]::new))).isZero();
 
         var file = Files.writeString(directory.resolve("completion"), script.toString());

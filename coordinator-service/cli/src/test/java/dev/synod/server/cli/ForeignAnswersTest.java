@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.synod.server.cli.process.ExitCode;
-import dev.synod.server.wiring.SnapshotRestore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -77,7 +76,7 @@ class ForeignAnswersTest {
 
     private Said run(String line) {
         var said = new StringWriter();
-        var verbs = SynodCli.line(new SnapshotRestore()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+        var verbs = FakeTools.line("").setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
         var arguments = Arrays.stream(line.split(" "))
                 .map(word -> word.equals("URL") ? "--url=http://127.0.0.1:" + server.getAddress().getPort() : word)
                 .toArray(String[]::new);

@@ -3,7 +3,6 @@ package dev.synod.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.cli.process.ExitCode;
-import dev.synod.server.wiring.SnapshotRestore;
 import dev.synod.testreport.Ports;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +17,7 @@ class BenchOptionsTest {
 
     private int run(String line) {
         var writer = new PrintWriter(said);
-        return SynodCli.line(new SnapshotRestore()).setOut(writer).setErr(writer).execute(line.split(" "));
+        return FakeTools.line("").setOut(writer).setErr(writer).execute(line.split(" "));
     }
 
     @ParameterizedTest

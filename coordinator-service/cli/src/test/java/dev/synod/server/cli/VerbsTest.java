@@ -2,7 +2,6 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.wiring.SnapshotRestore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import picocli.CommandLine;
 /** Does each verb explain itself, and is it the same verb if the parser knows no other? */
 class VerbsTest {
 
-    private final CommandLine all = SynodCli.line(new SnapshotRestore(), "");
+    private final CommandLine all = FakeTools.line("");
 
     private static List<CommandLine> below(CommandLine line) {
         var found = new ArrayList<CommandLine>();
@@ -42,7 +41,7 @@ class VerbsTest {
     void aVerbIsTheSameWithoutTheOthers() {
         all.getSubcommands().forEach((name, verb) -> {
             var alone = Optional.ofNullable(
-                    SynodCli.line(new SnapshotRestore(), name).getSubcommands().get(name));
+                    FakeTools.line(name).getSubcommands().get(name));
 
             assertThat(verb.getCommandName()).isEqualTo(name);
             assertThat(alone.map(CommandLine::getUsageMessage)).as(name).hasValue(verb.getUsageMessage());
@@ -51,7 +50,7 @@ class VerbsTest {
 
     @Test
     void aVerbNeedsTheParserOfNoOther() {
-        assertThat(SynodCli.line(new SnapshotRestore(), "status").getSubcommands()).containsOnlyKeys("status");
+        assertThat(FakeTools.line("status").getSubcommands()).containsOnlyKeys("status");
     }
 
     @ParameterizedTest
@@ -59,7 +58,7 @@ class VerbsTest {
     void theCompletionKnowsVerbsAndOptions(String shell) {
         var said = new StringWriter();
 
-        int exitCode = SynodCli.line(new SnapshotRestore(), "completion")
+        int exitCode = FakeTools.line("completion")
                 .setOut(new PrintWriter(said))
                 .execute("completion", shell);
 

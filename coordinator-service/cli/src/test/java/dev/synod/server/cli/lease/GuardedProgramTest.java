@@ -2,10 +2,10 @@ package dev.synod.server.cli.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.server.cli.Eventually;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
-import dev.synod.server.rest.Eventually;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

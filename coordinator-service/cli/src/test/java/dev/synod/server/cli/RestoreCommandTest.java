@@ -2,11 +2,9 @@ package dev.synod.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.cli.command.SnapshotTools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,27 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Can the start command that {@code synod restore} prints be pasted into a shell? */
 class RestoreCommandTest {
 
-    private static final class AlwaysRestores implements SnapshotTools {
-
-        @Override
-        public long check(byte[] snapshot) {
-            return 1;
-        }
-
-        @Override
-        public void checkReplacement(Path file, byte[] snapshot) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public long restore(Wanted wanted) {
-            return 1;
-        }
-    }
-
     private static String startCommand(String cluster, String directory, String members) {
         var said = new StringWriter();
-        SynodCli.line(new AlwaysRestores(), "restore")
+        FakeTools.line("restore")
                 .setOut(new PrintWriter(said))
                 .execute("restore", "backup", "--node-id=1", "--cluster-id=" + cluster, "--data-dir=" + directory,
                         "--members=" + members);
