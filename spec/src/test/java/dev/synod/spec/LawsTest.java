@@ -33,6 +33,8 @@ class LawsTest {
             "NOTHING_AFTER_THE_END");
     private static final List<String> NAMES = List.of("ONE_VALUE", "REFUSED_FOR_CAUSE");
     private static final List<String> FIRING_ROWS = List.of("ONE_COMMIT", "SUCCESS_IS_COMMITTED");
+    private static final List<String> OUTBOX =
+            List.of("STORED_ONCE", "ONLY_COMMITTED", "NONE_LOST", "CAUSE_FIRST", "UNREAD_KEPT", "APPLIED_ONCE");
     private static final List<String> CLOCKS = List.of(
             "CLOCK_CONDITION",
             "EXACT",
@@ -66,6 +68,9 @@ class LawsTest {
                         laws("Runs", "MCRuns", RUNS),
                         laws("Names", "MCNames", NAMES),
                         laws("FiringRows", "MCFiringRows", FIRING_ROWS),
+                        laws("Outbox", "MCOutbox", OUTBOX),
+                        laws("Outbox", "MCRestoredOutbox", OUTBOX),
+                        laws("Outbox", "MCCursors", OUTBOX),
                         laws("CausalClocks", "MCStamps", CLOCKS),
                         laws("CausalClocks", "MCRetire", CLOCKS),
                         laws("CausalClocks", "MCTopics", CLOCKS),
@@ -89,6 +94,7 @@ class LawsTest {
                         MANY_LOCKS,
                         RUNS,
                         NAMES,
+                        OUTBOX,
                         CLOCKS,
                         FLOORS,
                         SESSIONS,
