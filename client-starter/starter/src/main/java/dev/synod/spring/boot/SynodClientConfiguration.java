@@ -24,6 +24,7 @@ import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodProperties.Mode;
+import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
@@ -45,8 +46,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /**
@@ -205,17 +204,9 @@ class SynodClientConfiguration {
     @Bean
     @ConditionalOnMissingBean(Events.class)
     @ConditionalOnBean(SessionKeeper.class)
-    Events synodEvents(
-            SynodClient client, SessionKeeper keeper, Timers timers, ObjectProvider<JsonMapper> mappers) {
-        var mapper = SingletonSupplier.of(
-                () -> mappers.getIfAvailable(() -> JsonMapper.builder().build()));
-        return new SessionEvents(client, keeper, timers, data -> json(data, mapper.obtain()));
-    }
-
-    /** Writes an event's data as the application writes its own JSON, because its listeners read it so. */
-    private static Object json(Object data, JsonMapper mapper) {
-        var writer = mapper.writer().without(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRAP_ROOT_VALUE);
-        return new RawValue(writer.writeValueAsString(data));
+    Events synodEvents(SynodClient client, SessionKeeper keeper, Timers timers, BeanFactory beans) {
+        var json = SingletonSupplier.of(() -> ApplicationJson.in(beans));
+        return new SessionEvents(client, keeper, timers, data -> new RawValue(json.obtain().write(data)));
     }
 
     /** The name of this process: from the settings, or else the names of application and host, and the process id. */

@@ -14,6 +14,7 @@ import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.boot.ElectionUser;
+import dev.synod.spring.json.ApplicationJson;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the methods with {@link CausalListener}, and checks at start-up that they can work. */
 final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
@@ -102,9 +102,7 @@ final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
                     "has the same listener name as " + other.method() + ": " + name,
                     "Give one of them another name. Otherwise they would share one cursor.");
         });
-        var mapper = beans.getBeanProvider(JsonMapper.class)
-                .getIfAvailable(() -> JsonMapper.builder().build());
-        var called = ListenerMethod.of(beans.getBean(bean), method, target, mapper);
+        var called = ListenerMethod.of(beans.getBean(bean), method, target, ApplicationJson.in(beans));
         return new Listener(topic, name, annotation.from(), annotation.whenTrimmed(), called);
     }
 

@@ -1,7 +1,5 @@
 package dev.synod.spring.listener;
 
-import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
-
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.event.Event;
 import dev.synod.client.Leadership;
@@ -12,6 +10,7 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.OuterLeases;
+import dev.synod.spring.json.ApplicationJson;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -25,19 +24,9 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.deser.DeserializationContextExt;
-import tools.jackson.databind.json.JsonMapper;
 
 /** A bean's method that is called with events. */
 final class ListenerMethod {
-
-    private static final JsonMapper PLAIN = JsonMapper.builder().build();
-    private static final long MOST_DIGITS_OF_EXPONENT = 10;
 
     private final Object bean;
     private final Method method;
@@ -66,7 +55,7 @@ final class ListenerMethod {
      *
      * @throws MisusedAnnotationException if an event cannot provide one of them
      */
-    static ListenerMethod of(Object bean, Method method, Class<?> target, JsonMapper mapper) {
+    static ListenerMethod of(Object bean, Method method, Class<?> target, ApplicationJson json) {
         var arguments = new ArrayList<Argument>();
         int ofData = 0;
         for (int parameter = 0; parameter < method.getParameterCount(); parameter++) {
@@ -83,7 +72,7 @@ final class ListenerMethod {
             } else {
                 ofData++;
                 var resolved = ResolvableType.forMethodParameter(method, parameter, target).getType();
-                arguments.add(dataAs(resolved, mapper));
+                arguments.add(dataAs(resolved, json));
             }
         }
         if (ofData > 1) {
@@ -123,42 +112,15 @@ final class ListenerMethod {
         }
     }
 
-    private static Argument dataAs(Type type, JsonMapper mapper) {
-        var parsers = forEvents(mapper.tokenStreamFactory());
+    private static Argument dataAs(Type type, ApplicationJson json) {
         return (event, lead) -> {
             try {
-                var reader =
-                        mapper.readerFor(mapper.constructType(type)).without(DeserializationFeature.UNWRAP_ROOT_VALUE);
-                // Plain JSON again: the application's own serializers have been applied when the event was published.
-                try (var parser = parser(parsers, reader, PLAIN.writeValueAsString(event.data()))) {
-                    return reader.readValue(parser);
-                }
-            } catch (JacksonException | IllegalArgumentException unlike) {
+                return json.convert(event.data(), type);
+            } catch (IllegalArgumentException unlike) {
                 throw new DeliveryException(
                         "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
             }
         };
-    }
-
-    /**
-     * Publishers choose the field names: in the mapper's own table, names that collide would fail other reads too. And
-     * a number may have become longer, since it was a BigDecimal meanwhile.
-     */
-    private static JsonFactory forEvents(JsonFactory own) {
-        var limits = own.streamReadConstraints();
-        int digits = (int) Math.min(Integer.MAX_VALUE, limits.getMaxNumberLength() + MOST_DIGITS_OF_EXPONENT);
-        return own.rebuild()
-                .disable(CANONICALIZE_PROPERTY_NAMES)
-                .streamReadConstraints(limits.rebuild().maxNumberLength(digits).build())
-                .build();
-    }
-
-    /** A parser of another factory with the reader's context, which the application's own deserializers may need. */
-    private static JsonParser parser(JsonFactory parsers, ObjectReader reader, String json) {
-        try (var empty = reader.createParser("")) {
-            var context = (DeserializationContextExt) empty.objectReadContext();
-            return context.assignAndReturnParser(parsers.createParser(context, json));
-        }
     }
 
     /** The method in the bean's own class, which has the annotations. */

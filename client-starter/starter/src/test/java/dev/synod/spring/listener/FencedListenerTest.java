@@ -18,6 +18,7 @@ import dev.synod.spring.Fenced;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.json.ApplicationJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -161,7 +162,7 @@ class FencedListenerTest {
                 .filter(each -> each.getName().equals(method))
                 .findFirst()
                 .orElseThrow();
-        var called = ListenerMethod.of(bean, declared, Orders.class, JsonMapper.shared());
+        var called = ListenerMethod.of(bean, declared, Orders.class, ApplicationJson.of(JsonMapper.shared()));
         return new Listener("orders", name, From.EARLIEST, WhenTrimmed.STOP, called);
     }
 

@@ -15,6 +15,7 @@ import dev.synod.client.MachineTimers;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
+import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -161,7 +162,8 @@ class ListenerLoopTest {
     }
 
     private Listener listener() throws NoSuchMethodException {
-        var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), JsonMapper.shared());
+        var json = ApplicationJson.of(JsonMapper.shared());
+        var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), json);
         return new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
     }
 
@@ -300,7 +302,7 @@ class ListenerLoopTest {
         var seen = new AtomicReference<Object>();
         var set = AtomicReference.class.getMethod("set", Object.class);
 
-        ListenerMethod.of(seen, set, AtomicReference.class, mapper).call(event, new Lead());
+        ListenerMethod.of(seen, set, AtomicReference.class, ApplicationJson.of(mapper)).call(event, new Lead());
 
         assertThat(seen).hasValue(data);
     }
