@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Connects {@link PaxosNode} with the journal, the transport and the clock. Passes inputs and time to it, and carries
@@ -309,6 +310,11 @@ public final class ConsensusDriver {
                 listener.steppedDown();
             }
         }
+    }
+
+    /** The voters but this node. */
+    public Stream<NodeId> otherVoters() {
+        return configuration().voters().nodes().stream().filter(voter -> !voter.equals(self));
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>A president decides each copy by itself. It may decline one, and carry out an earlier or a later one. So a change
  * counts as declined only if all its copies are. If an answer is lost, the outcome is unknown.
  */
-public final class PendingAdminRequests {
+final class PendingAdminRequests {
 
     private static final class PendingAdminRequest {
 
@@ -35,17 +35,17 @@ public final class PendingAdminRequests {
     private final TreeMap<Long, PendingAdminRequest> pending = new TreeMap<>();
     private long number;
 
-    public long add(AdminRequest wanted, CompletableFuture<Answer<AdminDecision>> answer) {
+    long add(AdminRequest wanted, CompletableFuture<Answer<AdminDecision>> answer) {
         pending.put(++number, new PendingAdminRequest(wanted, answer));
         return number;
     }
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return pending.isEmpty();
     }
 
     /** Returns the requests to send now: new ones, and undecided ones that were sent before {@code since}. */
-    public List<AskAdmin> due(long life, long since, long now) {
+    List<AskAdmin> due(long life, long since, long now) {
         var due = new ArrayList<AskAdmin>();
         pending.forEach((id, request) -> {
             if (request.declined == 0 && (request.sentAt.isEmpty() || request.sentAt.get() - since < 0)) {
@@ -57,7 +57,7 @@ public final class PendingAdminRequests {
         return due;
     }
 
-    public void decided(long id, Answer.Done<AdminDecision> decision) {
+    void decided(long id, Answer.Done<AdminDecision> decision) {
         var request = pending.get(id);
         if (request == null) {
             return;
@@ -78,7 +78,7 @@ public final class PendingAdminRequests {
     }
 
     /** Ends a request whose time limit is over. If it was sent, the president may still carry it out. */
-    public void timeOut(long id) {
+    void timeOut(long id) {
         var request = pending.remove(id);
         if (request != null) {
             request.answer.complete(

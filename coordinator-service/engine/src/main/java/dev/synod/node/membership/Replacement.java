@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The request of a new node to vote in place of a lost member. The node repeats it until it is a member. */
-public final class Replacement {
+final class Replacement {
 
     /** A president often declines at first: it has just heard the lost member, or makes another change. */
     private static final Duration USUAL_WAIT = Duration.ofSeconds(10);
@@ -19,12 +19,12 @@ public final class Replacement {
     private Optional<Long> declinedSince = Optional.empty();
     private Optional<String> obstacle = Optional.empty();
 
-    public Replacement(NodeSettings settings) {
+    Replacement(NodeSettings settings) {
         this.settings = settings;
     }
 
     /** Returns the request to send; empty if this node replaces nobody, or is or was a member. */
-    public Optional<AdminRequest.Replace> request(Configuration cluster) {
+    Optional<AdminRequest.Replace> request(Configuration cluster) {
         var address = settings.address().orElse("");
         // The lost member may have been replaced before. A new disk knows only the id in the settings.
         return settings.replaces()
@@ -33,7 +33,7 @@ public final class Replacement {
                 .map(lost -> new AdminRequest.Replace(settings.self(), address, lost));
     }
 
-    public void answered(AdminRequest.Replace request, Answer<AdminDecision> answer, long now) {
+    void answered(AdminRequest.Replace request, Answer<AdminDecision> answer, long now) {
         if (!(answer instanceof Answer.Done<?> done && done.value() instanceof AdminDecision.Declined(var reason))) {
             declinedSince = Optional.empty();
             obstacle = Optional.empty();
@@ -47,7 +47,7 @@ public final class Replacement {
     }
 
     /** Why this node does not become a member, and the remedy; empty if it is one, or has not waited for long. */
-    public Optional<String> obstacle(Configuration cluster) {
+    Optional<String> obstacle(Configuration cluster) {
         return obstacle.filter(why -> isNew(cluster));
     }
 

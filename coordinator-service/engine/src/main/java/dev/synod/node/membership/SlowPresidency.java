@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * each time after twice as long. If all disks are slow, or their speeds change, presidents must not replace each other
  * again and again.
  */
-public final class SlowPresidency {
+final class SlowPresidency {
 
     /** A successor's disk must be this many times as fast. */
     private static final int TIMES_AS_FAST = 2;
@@ -33,20 +33,20 @@ public final class SlowPresidency {
     private int heartbeatsToWait = HEARTBEATS_AT_FIRST;
     private Optional<Long> notBefore = Optional.empty();
 
-    public SlowPresidency(NodeSettings settings, VoterReports reports) {
+    SlowPresidency(NodeSettings settings, VoterReports reports) {
         this.reports = reports;
         heartbeat = settings.heartbeat().toNanos();
         inFlight = settings.limits().inFlight();
     }
 
     /** Notes that this node has begun to measure the times to live. */
-    public void opened(long now) {
+    void opened(long now) {
         long earliest = now + SHORTEST_PRESIDENCY;
         notBefore = notBefore.filter(at -> at - earliest > 0).or(() -> Optional.of(earliest));
     }
 
     /** Returns the node that should preside instead of this slow one; empty if there is none, or not yet. */
-    public Optional<NodeId> successor(ConsensusDriver consensus, Predicate<NodeId> inTouch, long now) {
+    Optional<NodeId> successor(ConsensusDriver consensus, Predicate<NodeId> inTouch, long now) {
         if (notBefore.filter(at -> now - at < 0).isPresent()) {
             return Optional.empty();
         }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -79,21 +80,20 @@ public final class AppliedState {
         return state.memory();
     }
 
-    /** Applies a command, and notes its changes for the waiting requests. */
-    public ApplyResult apply(Position at, CommandEnvelope envelope) {
-        var applied = envelope.applyTo(state, at);
-        applied.changes().forEach(watches::onChange);
-        return applied;
-    }
+    /**
+     * A chosen decree, with what applying it needs to know of the slots before.
+     *
+     * @param level the feature level that governs the slot
+     * @param before the members before this decree
+     */
+    public record NextDecree(Slot slot, Decree decree, int level, Supplier<Configuration> before) {}
 
-    /** Applies a president's wall-clock time. */
-    public void dated(Slot at, WallTime time) {
-        dated(state, at, time).forEach(watches::onChange);
-    }
+    /** A client's command, and what it did. */
+    public record AppliedCommand(CommandEnvelope envelope, ApplyResult result) {}
 
-    /** Applies a change of the members. */
-    public void reconfigured(Slot at, Configuration before, Configuration now) {
-        membersChanged(state, at, before, now).forEach(watches::onChange);
+    /** Applies the next decree, and notes its changes for the waiting requests. Empty if it is no command. */
+    public Optional<AppliedCommand> apply(NextDecree next) {
+        return apply(state, next, watches::onChange);
     }
 
     /** Answers the requests whose wait has ended in this turn. */
@@ -158,15 +158,24 @@ public final class AppliedState {
      * @return the result of a command; empty for all other decrees
      */
     public static Optional<ApplyResult> apply(CoordinationState state, SnapshotMetadata before, Decree decree) {
-        var slot = before.through().next();
-        switch (decree) {
+        var next = new NextDecree(before.through().next(), decree, before.nextLevel(), before::latest);
+        return apply(state, next, change -> {}).map(AppliedCommand::result);
+    }
+
+    private static Optional<AppliedCommand> apply(
+            CoordinationState state, NextDecree next, Consumer<StateChange> changed) {
+        var slot = next.slot();
+        switch (next.decree()) {
             case Decree.NoOp gap -> {} // does nothing
             case Decree.Opened opening -> {} // its event waits for the WallTime that follows
-            case Decree.Reconfigured(var now) -> membersChanged(state, slot, before.latest(), now);
+            case Decree.Reconfigured(var now) -> membersChanged(state, slot, next.before().get(), now).forEach(changed);
             case Decree.Payload payload -> {
-                WallTime.read(payload).ifPresent(time -> dated(state, slot, time));
-                return CommandEnvelope.read(payload, before.nextLevel())
-                        .map(envelope -> envelope.applyTo(state, new Position(slot.number())));
+                WallTime.read(payload).ifPresent(time -> dated(state, slot, time).forEach(changed));
+                return CommandEnvelope.read(payload, next.level()).map(envelope -> {
+                    var result = envelope.applyTo(state, new Position(slot.number()));
+                    result.changes().forEach(changed);
+                    return new AppliedCommand(envelope, result);
+                });
             }
         }
         return Optional.empty();
