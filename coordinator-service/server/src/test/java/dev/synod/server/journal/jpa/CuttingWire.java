@@ -15,12 +15,12 @@ final class CuttingWire implements AutoCloseable {
     private static final String NEVER = "\0never";
 
     private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    private final int port;
+    private final Postgres postgres;
     private final AtomicReference<String> statement = new AtomicReference<>(NEVER);
     private final AtomicInteger cuts = new AtomicInteger();
 
-    CuttingWire(int port) throws IOException {
-        this.port = port;
+    CuttingWire(Postgres postgres) throws IOException {
+        this.postgres = postgres;
         Thread.ofVirtual().start(this::accept);
     }
 
@@ -45,7 +45,7 @@ final class CuttingWire implements AutoCloseable {
         try {
             while (true) {
                 var client = listening.accept();
-                var server = new Socket(InetAddress.getLoopbackAddress(), port);
+                var server = new Socket(postgres.host(), postgres.port());
                 var heard = new AtomicReference<>(Heard.NOTHING);
                 Thread.ofVirtual().start(() -> carry(client, server, text -> noted(text, heard)));
                 Thread.ofVirtual().start(() -> carry(server, client, text -> heard.get() != Heard.COMMIT));

@@ -155,7 +155,7 @@ class FailureTest {
     @Test
     void aConnectionThatEndsBeforeTheAnswerLeavesTheOutcomeToTheNextStart() throws Exception {
         var cut = 0;
-        try (var wire = new CuttingWire(rows.postgres().port())) {
+        try (var wire = new CuttingWire(rows.postgres())) {
             // Else the driver sends the name of a question that it has asked before.
             var url = wire.url() + "?prepareThreshold=0";
             var settings = new DatabaseSettings(url, Optional.of("postgres"), Optional.of("postgres"));

@@ -3,6 +3,7 @@ package dev.synod.server.journal.jpa;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,23 +15,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.postgresql.PostgreSQLContainer;
 
-/** A real PostgreSQL, as binaries from a Maven package; one for all tests of a JVM, and ended with it. */
+/** A real PostgreSQL that ends with the JVM: in a container if an engine runs, else from a Maven package's binaries. */
 public final class Postgres {
 
     static {
         // They tell at length what nobody asked; what matters they throw.
-        for (var name : List.of("io.zonky", "org.flywaydb", "org.hibernate", "com.zaxxer", "org.springframework")) {
+        for (var name : List.of(
+                "io.zonky", "org.testcontainers",
+                "org.flywaydb", "org.hibernate", "com.zaxxer", "org.springframework")) {
             ((Logger) LoggerFactory.getLogger(name)).setLevel(Level.OFF);
         }
     }
 
     private static final Postgres SHARED = start();
 
-    private final EmbeddedPostgres server;
+    /** Where a server listens, and what ends it. */
+    private record Server(String host, int port, Closeable end) {}
+
+    private final Server server;
     private final String path;
 
-    private Postgres(EmbeddedPostgres server, String path) {
+    private Postgres(Server server, String path) {
         this.server = server;
         this.path = path;
     }
@@ -42,10 +50,10 @@ public final class Postgres {
 
     /** One of a test's own, which it may harm. */
     public static Postgres start() {
-        return start(durable());
+        return hasEngine() ? inContainer("fsync=on") : start(durable());
     }
 
-    /** One whose data stays in this directory, so that a test can start it again. */
+    /** One whose data stays in this directory, so that a test can change its files and start it again. */
     static Postgres startIn(Path data) {
         return start(durable().setDataDirectory(data).setCleanDataDirectory(false));
     }
@@ -60,12 +68,31 @@ public final class Postgres {
 
     /** One that does not wait for its disk, though it says that it does. */
     static Postgres careless() {
-        return start(EmbeddedPostgres.builder().setServerConfig("synchronous_commit", "on"));
+        return hasEngine()
+                ? inContainer("fsync=off")
+                : start(EmbeddedPostgres.builder().setServerConfig("synchronous_commit", "on"));
+    }
+
+    private static boolean hasEngine() {
+        return DockerClientFactory.instance().isDockerAvailable();
+    }
+
+    private static Postgres inContainer(String fsync) {
+        var container = new PostgreSQLContainer("postgres:17")
+                .withUsername("postgres")
+                .withPassword("postgres")
+                .withDatabaseName("postgres")
+                .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust") // as the binaries
+                .withCommand("postgres", "-c", fsync, "-c", "max_connections=300");
+        container.start();
+        return new Postgres(
+                new Server(container.getHost(), container.getFirstMappedPort(), container::stop), "/postgres");
     }
 
     private static Postgres start(EmbeddedPostgres.Builder builder) {
         try {
-            return new Postgres(builder.start(), "/postgres");
+            var started = builder.start();
+            return new Postgres(new Server("127.0.0.1", started.getPort(), started), "/postgres");
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -76,11 +103,15 @@ public final class Postgres {
     }
 
     public String url() {
-        return "jdbc:postgresql://127.0.0.1:" + port() + path;
+        return "jdbc:postgresql://" + host() + ":" + port() + path;
+    }
+
+    String host() {
+        return server.host();
     }
 
     int port() {
-        return server.getPort();
+        return server.port();
     }
 
     /** Another database of the same server, {@code /name}. */
@@ -132,7 +163,7 @@ public final class Postgres {
     /** Ends the server; what is committed is on disk. */
     public void stop() {
         try {
-            server.close();
+            server.end().close();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
