@@ -3,6 +3,7 @@ package dev.synod.server.archive;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.server.database.DriverProperties;
+import dev.synod.server.database.PostgresSettings;
 import dev.synod.server.database.RowStore;
 import dev.synod.server.database.Schema;
 import dev.synod.server.database.SqlStates;
@@ -35,8 +36,11 @@ final class ArchiveDatabase implements AutoCloseable {
      * Ends transactions of a process that was suspended, so that they cannot block the process that takes over. Also
      * ends a query before {@link #ANSWER} is over: it would otherwise go on after its connection is closed.
      */
-    private static final String AT_FIRST = "set idle_in_transaction_session_timeout = '10s';"
-            + " set lock_timeout = '20s'; set statement_timeout = '28s'; set synchronous_commit = 'on'";
+    private static final PostgresSettings SESSION = new PostgresSettings(List.of(
+            "idle_in_transaction_session_timeout = '10s'",
+            "lock_timeout = '20s'",
+            "statement_timeout = '28s'",
+            "synchronous_commit = 'on'"));
 
     private static final Schema SCHEMA = new Schema(
             "archive", List.of(EventRow.class, ProgressRow.class), Archive.LARGEST, Schema.Reads.AS_IT_IS);
@@ -57,14 +61,16 @@ final class ArchiveDatabase implements AutoCloseable {
 
     /** Connects to the database, and creates the tables if they do not exist yet. */
     static ArchiveDatabase open(ArchiveSettings settings) {
-        var pool = pool(settings);
+        var config = pool(settings);
+        var first = settings.kind() == ArchiveSettings.Kind.SHARED ? SESSION.applyTo(config) : List.<String>of();
+        var pool = new HikariDataSource(config);
         try {
             switch (settings.kind()) {
                 case OWN -> dropTablesIfAllAreEmpty(new JdbcTemplate(pool));
                 case SHARED -> requireUtf8(new JdbcTemplate(pool));
             }
             RowStore.migrate(Flyway.configure().dataSource(pool), MIGRATIONS, HISTORY);
-            return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA));
+            return new ArchiveDatabase(settings, pool, RowStore.open(pool, SCHEMA, first));
         } catch (RuntimeException | Error failed) {
             pool.close();
             throw failed;
@@ -149,7 +155,7 @@ final class ArchiveDatabase implements AutoCloseable {
         rows.close();
     }
 
-    private static HikariDataSource pool(ArchiveSettings settings) {
+    private static HikariConfig pool(ArchiveSettings settings) {
         var config = new HikariConfig();
         config.setPoolName("synod-archive");
         config.setJdbcUrl(settings.url());
@@ -167,11 +173,9 @@ final class ArchiveDatabase implements AutoCloseable {
                 config.setDataSourceProperties(DriverProperties.of(PATIENCE, ANSWER));
                 config.addDataSourceProperty("ApplicationName", "synod archive " + settings.cluster());
                 config.addDataSourceProperty("reWriteBatchedInserts", "true");
-                config.setConnectionInitSql(AT_FIRST);
-                config.setIsolateInternalQueries(true); // otherwise a rollback by the pool would undo the settings
             }
         }
-        return new HikariDataSource(config);
+        return config;
     }
 
     /**

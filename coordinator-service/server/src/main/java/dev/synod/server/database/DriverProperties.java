@@ -6,6 +6,8 @@ import java.util.Properties;
 /** What the journal and the archive both set in PostgreSQL's driver. */
 public final class DriverProperties {
 
+    static final String PREPARE_THRESHOLD = "prepareThreshold";
+
     private DriverProperties() {}
 
     /** Returns new properties, to which the caller may add. The driver counts both timeouts in whole seconds. */
@@ -16,6 +18,7 @@ public final class DriverProperties {
         properties.setProperty("socketTimeout", Long.toString(answerTimeout.toSeconds()));
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("logServerErrorDetail", "false"); // keeps the data of events out of the log
+        properties.setProperty(PREPARE_THRESHOLD, "0"); // there may be a pooler: see PostgresSettings
         return properties;
     }
 }

@@ -3,14 +3,15 @@ package dev.synod.server.database;
 import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
 import java.util.function.Supplier;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.hibernate.Session;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -25,8 +26,10 @@ public final class RowStore implements AutoCloseable {
     private final JpaRepositoryFactory repositories;
     private final TransactionTemplate writing;
     private final TransactionTemplate reading;
+    private final String beforeWrite;
+    private final String beforeRead;
 
-    private RowStore(HikariDataSource pool, EntityManagerFactory factory, Schema schema) {
+    private RowStore(HikariDataSource pool, EntityManagerFactory factory, Schema schema, List<String> first) {
         this.pool = pool;
         this.factory = factory;
         entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
@@ -38,12 +41,12 @@ public final class RowStore implements AutoCloseable {
         writing = new TransactionTemplate(transactions);
         reading = new TransactionTemplate(transactions);
         reading.setReadOnly(true);
-        switch (schema.reads()) {
-            case AS_IT_IS -> {
-                // This is the database's default.
-            }
-            case AS_IT_WAS -> reading.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
-        }
+        beforeWrite = String.join("; ", first);
+        beforeRead = switch (schema.reads()) {
+            case AS_IT_IS -> beforeWrite; // this is the database's default
+            // The driver would set the level for the session, which a pooler may share with others.
+            case AS_IT_WAS -> "set transaction isolation level repeatable read; " + beforeWrite;
+        };
     }
 
     /**
@@ -60,10 +63,14 @@ public final class RowStore implements AutoCloseable {
                 .migrate();
     }
 
-    /** Opens existing tables. Closing this also closes the pool; so does a failure to open. */
-    public static RowStore open(HikariDataSource pool, Schema schema) {
+    /**
+     * Opens existing tables. Closing this also closes the pool; so does a failure to open.
+     *
+     * @param first the statements with which each transaction begins
+     */
+    public static RowStore open(HikariDataSource pool, Schema schema, List<String> first) {
         try {
-            return new RowStore(pool, factory(pool, schema), schema);
+            return new RowStore(pool, factory(pool, schema), schema, first);
         } catch (RuntimeException | Error failed) {
             pool.close();
             throw failed;
@@ -82,12 +89,23 @@ public final class RowStore implements AutoCloseable {
 
     /** Runs the work in one transaction. */
     public <T> T write(Supplier<T> work) {
-        return writing.<T>execute(transaction -> work.get());
+        return writing.<T>execute(transaction -> after(beforeWrite, work));
     }
 
     /** Runs the work in one read-only transaction. */
     public <T> T read(Supplier<T> work) {
-        return reading.<T>execute(transaction -> work.get());
+        return reading.<T>execute(transaction -> after(beforeRead, work));
+    }
+
+    private <T> T after(String statements, Supplier<T> work) {
+        if (!statements.isEmpty()) {
+            entities.unwrap(Session.class).doWork(connection -> {
+                try (var statement = connection.createStatement()) {
+                    statement.execute(statements);
+                }
+            });
+        }
+        return work.get();
     }
 
     @Override
@@ -106,7 +124,7 @@ public final class RowStore implements AutoCloseable {
                 .property("hibernate.cache.use_second_level_cache", false);
         return switch (schema.reads()) {
             case AS_IT_IS -> configuration.createEntityManagerFactory();
-            // Spring can set the isolation level only if the transaction keeps its connection until the end.
+            // Spring makes a transaction read-only only if it keeps its connection until the end.
             case AS_IT_WAS -> configuration
                     .property("hibernate.connection.handling_mode", "DELAYED_ACQUISITION_AND_HOLD")
                     .createEntityManagerFactory();

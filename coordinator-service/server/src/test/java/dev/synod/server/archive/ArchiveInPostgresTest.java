@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.name.Position;
 import dev.synod.server.archive.Archive.WriteResult;
+import dev.synod.server.journal.jpa.PgBouncer;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.service.EventFilter;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +44,23 @@ class ArchiveInPostgresTest extends ArchiveContract {
 
         try (var archive = new CircuitBreakerArchive(settings, Story::json)) {
             assertThatThrownBy(() -> archive.use(Archive::reached)).hasMessageContainingAll(encoding, "UTF8");
+        }
+    }
+
+    @Test
+    void itWorksBehindPgBouncerAndLeavesNothingInItsSessions(@TempDir Path directory) throws Exception {
+        try (var pooler = new PgBouncer(directory, "pooled_archive")) {
+            var settings = ArchiveSettings.shared(cluster, pooler.url(), Optional.of("postgres"), Optional.empty());
+            try (var archive = Archive.open(settings, Story::json)) {
+                archive.claim(VoterDisks.parse("1=b"));
+                assertThat(archive.append(new ArchiveFence(1, 1), Position.ZERO, Story.between(0, 3)))
+                        .isEqualTo(WriteResult.ALL);
+                for (int read = 0; read < 15; read++) {
+                    assertThat(archive.reader().after(Position.ZERO, EventFilter.ALL, 10)).hasSize(3);
+                }
+            }
+
+            assertThat(pooler.leftovers()).isEmpty();
         }
     }
 

@@ -1,9 +1,10 @@
 package dev.synod.server.journal.jpa;
 
 import com.zaxxer.hikari.HikariConfig;
-import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.server.database.DriverProperties;
+import dev.synod.server.database.PostgresSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
 
 /** Configures the journal's database connections. Parameters in the URL have precedence. */
@@ -19,8 +20,8 @@ final class JournalConnections {
     private static final Duration ANSWER = Duration.ofSeconds(60);
 
     /** Ends transactions of a process that was suspended, so that they cannot block the process that takes over. */
-    private static final String AT_FIRST =
-            "set idle_in_transaction_session_timeout = '10s'; set lock_timeout = '20s'";
+    static final PostgresSettings TIMEOUTS =
+            new PostgresSettings(List.of("idle_in_transaction_session_timeout = '10s'", "lock_timeout = '20s'"));
 
     private JournalConnections() {}
 
@@ -33,7 +34,7 @@ final class JournalConnections {
     }
 
     /** @param name shown by the database in its list of connections */
-    static HikariDataSource pool(DatabaseSettings settings, String name) {
+    static HikariConfig pool(DatabaseSettings settings, String name) {
         var config = new HikariConfig();
         config.setPoolName("synod-journal");
         config.setJdbcUrl(settings.url());
@@ -43,10 +44,7 @@ final class JournalConnections {
         config.setMaximumPoolSize(CONNECTIONS);
         config.setMinimumIdle(1);
         config.setConnectionTimeout(PATIENCE.toMillis());
-        config.setConnectionInitSql(AT_FIRST);
         config.setAutoCommit(false);
-        // Otherwise the pool's own queries would leave a transaction open, or undo its settings.
-        config.setIsolateInternalQueries(true);
-        return new HikariDataSource(config);
+        return config;
     }
 }

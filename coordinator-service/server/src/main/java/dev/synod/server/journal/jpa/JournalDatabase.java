@@ -1,5 +1,6 @@
 package dev.synod.server.journal.jpa;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.server.database.RowStore;
 import dev.synod.server.database.Schema;
 import dev.synod.server.database.SqlStates;
@@ -16,6 +17,7 @@ import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.NativeQuery;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * The journal's tables, and one node's connections to the database. A node with its journal in files does not load this
@@ -60,7 +62,8 @@ final class JournalDatabase implements AutoCloseable {
     static JournalDatabase connect(DatabaseSettings settings, Identity identity) {
         var name = "synod " + identity.cluster() + "/" + identity.node();
         var pool = JournalConnections.pool(settings, name.substring(0, Math.min(LONGEST_NAME, name.length())));
-        return new JournalDatabase(RowStore.open(pool, SCHEMA));
+        var first = JournalConnections.TIMEOUTS.applyTo(pool);
+        return new JournalDatabase(RowStore.open(new HikariDataSource(pool), SCHEMA, first));
     }
 
     NodeRows nodes() {
@@ -122,12 +125,8 @@ final class JournalDatabase implements AutoCloseable {
 
     private static void migrate(DatabaseSettings settings) {
         try {
-            var to = Flyway.configure()
-                    .dataSource(
-                            settings.url(),
-                            settings.username().orElse(null),
-                            settings.password().orElse(null));
-            RowStore.migrate(to, MIGRATIONS, HISTORY);
+            var connections = new DriverManagerDataSource(settings.url(), JournalConnections.properties(settings));
+            RowStore.migrate(Flyway.configure().dataSource(connections), MIGRATIONS, HISTORY);
         } catch (FlywayException failed) {
             throw new JournalRefusedException("synod.journal.url=" + settings.shownUrl()
                     + " cannot create the journal's tables there (" + SqlStates.reason(failed)
