@@ -1,6 +1,7 @@
 package dev.synod.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.HeldLock;
 import dev.synod.client.Locks;
@@ -30,10 +31,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Timeout(60)
 class EmbeddedApplicationTest {
 
-    private static ConfigurableApplicationContext start() {
+    private static ConfigurableApplicationContext start(String... arguments) {
         return new SpringApplicationBuilder(Application.class)
                 .properties("synod.client.mode=embedded", "synod.client.ttl=5s", "logging.level.dev.synod=info")
-                .run();
+                .run(arguments);
     }
 
     @Test
@@ -47,6 +48,16 @@ class EmbeddedApplicationTest {
         }
 
         assertThat(output).containsOnlyOnce("for development and tests").doesNotContain("ERROR");
+    }
+
+    /** Each replica would lead. */
+    @Test
+    void onACloudPlatformItStartsOnlyAsTheSingleInstance() {
+        var platform = "--spring.main.cloud-platform=kubernetes";
+
+        assertThatThrownBy(() -> start(platform)).rootCause().hasMessageContaining("cloud platform KUBERNETES");
+        start(platform, "--synod.client.instances=one").close();
+        start("--spring.main.cloud-platform=none").close();
     }
 
     @Test

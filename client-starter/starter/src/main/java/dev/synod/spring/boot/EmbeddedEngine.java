@@ -4,6 +4,8 @@ import dev.synod.client.SynodClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Starts a cluster in this JVM if synod-embedded is on the class path. The starter does not depend on that module. */
@@ -11,9 +13,24 @@ final class EmbeddedEngine {
 
     static final String CLUSTER = "dev.synod.embedded.EmbeddedCluster";
 
+    private static final String TEST_KIT = "dev.synod.test.SynodTest";
+
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedEngine.class);
 
     private EmbeddedEngine() {}
+
+    /** Such platforms run several instances, at least during a deployment. Tests may run there too, as in a CI. */
+    static void refuseOnCloudPlatform(Environment environment, ClassLoader loader) {
+        var platform = CloudPlatform.getActive(environment);
+        if (platform != null && platform != CloudPlatform.NONE && !ClassUtils.isPresent(TEST_KIT, loader)) {
+            throw new InvalidSettingException(
+                    "synod.client.mode is embedded on the cloud platform " + platform + ", where each instance would"
+                            + " have a cluster of its own, and lead, lock and run jobs beside the others",
+                    "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode. If two instances"
+                            + " never run at once, not even during a deployment, set"
+                            + " synod.client.instances=one.");
+        }
+    }
 
     /** Connects to a new embedded cluster, which is closed after all beans that use it. */
     static SynodClient connect(ClassLoader loader, DefaultSingletonBeanRegistry beans) {

@@ -29,6 +29,7 @@ import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -69,10 +70,13 @@ class SynodClientConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    SynodClient synodClient(SynodProperties settings, DefaultListableBeanFactory beans) {
+    SynodClient synodClient(SynodProperties settings, Environment environment, DefaultListableBeanFactory beans) {
         if (settings.mode() == Mode.EMBEDDED) {
-            var loader = beans.getBeanClassLoader();
-            return EmbeddedEngine.connect(loader == null ? EmbeddedEngine.class.getClassLoader() : loader, beans);
+            var loader = Objects.requireNonNullElse(beans.getBeanClassLoader(), EmbeddedEngine.class.getClassLoader());
+            if (settings.instances() == SynodProperties.Instances.SEVERAL) {
+                EmbeddedEngine.refuseOnCloudPlatform(environment, loader);
+            }
+            return EmbeddedEngine.connect(loader, beans);
         }
         var access = CredentialSettings.of(settings, () -> beans.getBean(SslBundles.class));
         // Looked up at the first request: a tracer needs beans that are created later.

@@ -40,6 +40,7 @@ import org.springframework.core.env.Environment;
  *     while no instance runs without it. Other locks, topics and listeners keep their names.
  * @param sharedNames Jobs, elections and ShedLock names that other applications may use too; * stands for any text.
  *     Otherwise the application that comes second is refused.
+ * @param instances How many instances of this application may run at once. Only embedded mode looks at it.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(
@@ -55,7 +56,8 @@ public record SynodProperties(
         @DefaultValue("10s") Duration leaderWait,
         @DefaultValue("10s") Duration drainTimeout,
         @Nullable String namespace,
-        @DefaultValue List<String> sharedNames) {
+        @DefaultValue List<String> sharedNames,
+        @DefaultValue("several") Instances instances) {
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
 
@@ -178,6 +180,14 @@ public record SynodProperties(
     @Override
     public String toString() {
         return "synod.client of " + mode + " at " + endpoints;
+    }
+
+    /** How many instances of an application may run at once. */
+    public enum Instances {
+        /** Never two, not even during a deployment. */
+        ONE,
+        /** Any number, so embedded mode does not start on a cloud platform. */
+        SEVERAL
     }
 
     /** Where the cluster runs. */
