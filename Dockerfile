@@ -23,10 +23,12 @@ WORKDIR /var/lib/synod
 
 FROM coordinator-without-cache AS trained
 COPY docker/train /tmp/
-RUN sh /tmp/train /tmp/caches
+RUN SYNOD_CLUSTER_ALONE=true sh /tmp/train /tmp/caches
 
 FROM coordinator-without-cache AS coordinator
 COPY --from=trained /tmp/caches/ /opt/synod/
+# A plain server in each pod would make each replica of an application the leader.
+ENV SYNOD_CLUSTER_ALONE=false
 VOLUME /var/lib/synod
 EXPOSE 7171 7172 7173
 HEALTHCHECK --interval=5s --timeout=20s --start-period=300s CMD ["synod", "health"]

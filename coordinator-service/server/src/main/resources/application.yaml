@@ -59,6 +59,7 @@ management:
       group:
         liveness.include: livenessState,turning
         readiness.include: readinessState,standing,keeping
+        voting.include: readinessState,standing,keeping,vote
     info.access: read-only
     prometheus.access: read-only
   health.defaults.enabled: false # only indicators of this module

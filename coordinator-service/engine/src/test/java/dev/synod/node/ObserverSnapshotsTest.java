@@ -57,7 +57,8 @@ class ObserverSnapshotsTest {
         table.lose(message -> message instanceof PeerMessage.Part part && parts.add(part));
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
         observer.received(new NodeId(8), new PeerMessage.Follow(
-                first.through(), Optional.empty(), Optional.empty(), levels, SMALL.capacity(), true));
+                first.through(), Optional.empty(), Optional.empty(), levels, SMALL.capacity(),
+                Optional.empty(), true));
         table.advance(Duration.ofSeconds(1));
 
         assertThat(parts.getFirst().bytes()).isEqualTo(table.wait(table.president().snapshot()).bytes());
@@ -83,7 +84,8 @@ class ObserverSnapshotsTest {
     private void follow(Node source, int reader, Optional<DiskId> disk) {
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
         var address = Optional.of("node-" + reader + ":7172");
-        var follow = new PeerMessage.Follow(Slot.ZERO, address, disk, levels, SMALL.capacity(), true);
+        var follow = new PeerMessage.Follow(Slot.ZERO, address, disk, levels, SMALL.capacity(),
+                Optional.empty(), true);
         source.received(new NodeId(reader), follow);
         table.advance(Duration.ofMillis(10));
     }

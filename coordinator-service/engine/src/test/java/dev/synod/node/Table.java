@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A few production nodes at one table: time stands still until it is advanced, and messages arrive in order. */
@@ -63,6 +64,7 @@ public final class Table {
     private final Map<NodeId, Set<NodeId>> connections = new HashMap<>();
     private final Set<NodeId> silenced = new HashSet<>();
     private final Set<List<NodeId>> cut = new HashSet<>();
+    private final Set<List<NodeId>> unreached = new HashSet<>();
     private final Map<NodeId, Duration> syncTakes = new HashMap<>();
     private final Map<NodeId, Long> busyUntil = new HashMap<>();
     private final Map<NodeId, Long> rates = new HashMap<>();
@@ -228,7 +230,13 @@ public final class Table {
         cut.add(List.of(from, to));
     }
 
-    void mend(NodeId one, NodeId other) {
+    /** One node cannot connect to the address of the other. It can answer if the other connects. */
+    public void hideAddress(NodeId from, NodeId to) {
+        unreached.add(List.of(from, to));
+    }
+
+    public void mend(NodeId one, NodeId other) {
+        unreached.remove(List.of(one, other));
         cut.removeAll(Set.of(List.of(one, other), List.of(other, one)));
     }
 
@@ -462,9 +470,17 @@ public final class Table {
                     .sum();
         }
 
+        @Override
+        public Optional<Set<NodeId>> reachedBy() {
+            return Optional.of(present.keySet().stream()
+                    .filter(node -> calls(node, self) && !cut.contains(List.of(node, self)))
+                    .collect(Collectors.toSet()));
+        }
+
         /** A peer whose messages a test makes up calls everybody. */
         private boolean calls(NodeId from, NodeId to) {
-            return !journals.containsKey(from) || connections.getOrDefault(from, Set.of()).contains(to);
+            boolean wants = !journals.containsKey(from) || connections.getOrDefault(from, Set.of()).contains(to);
+            return wants && !unreached.contains(List.of(from, to));
         }
     }
 

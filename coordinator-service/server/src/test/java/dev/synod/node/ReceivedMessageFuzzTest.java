@@ -53,7 +53,8 @@ final class ReceivedMessageFuzzTest extends FuzzTarget {
                 LIFE, 1, List.of(new SessionId(new ProcessName("a"), new Position(2))), Optional.empty())));
         var disk = Optional.of(new DiskId(1));
         seeds.put("follow", parcel(new PeerMessage.Follow(
-                new Slot(1), Optional.of("stranger:7172"), disk, new SupportedLevels(1, new TreeMap<>()), 0, false)));
+                new Slot(1), Optional.of("stranger:7172"), disk, new SupportedLevels(1, new TreeMap<>()), 0,
+                Optional.empty(), false)));
         seeds.put("report", parcel(new PeerMessage.Report(
                 1, new SupportedLevels(1, new TreeMap<>()), Optional.empty(), Optional.empty(), StateMeter.LEAST)));
         seeds.put("news", parcel(new PeerMessage.PresidentNews(Optional.of(ballot), new Slot(3), 5)));

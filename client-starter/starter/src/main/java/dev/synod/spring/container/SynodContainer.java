@@ -32,6 +32,7 @@ public class SynodContainer extends GenericContainer<SynodContainer> {
         image.assertCompatibleWith(DockerImageName.parse(IMAGE));
         withExposedPorts(API, OPERATIONS);
         withCommand("server");
+        withEnv("SYNOD_CLUSTER_ALONE", "true");
         // Listen on all interfaces, since loopback is only reachable inside the container. Security is open: every
         // caller of the mapped port may do everything, which is fine for a test.
         withEnv("SERVER_ADDRESS", "0.0.0.0");

@@ -21,6 +21,7 @@ import picocli.CommandLine.Unmatched;
             "Settings, which may also be environment variables (SYNOD_NODE_ID=1):",
             "  --synod.node.id=1              id of this node; its data directory belongs to this id for good",
             "  --synod.cluster.members=1=host:7172,2=host:7172,3=host:7172",
+            "  --synod.cluster.alone=true     founds a cluster of one also in the image, or with a port for peers",
             "  --synod.node.data-dir=DIR      directory for the node's journal and snapshots",
             "  --synod.journal.type=jpa --synod.journal.url=jdbc:postgresql://host:5432/synod",
             "                                 stores the journal in a database; also .username and .password",

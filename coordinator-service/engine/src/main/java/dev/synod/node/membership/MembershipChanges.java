@@ -73,11 +73,11 @@ public final class MembershipChanges {
      */
     public Passed decide(AdminRequest wanted, Predicate<NodeId> inTouch, long now) {
         var passed = switch (wanted) {
-            case AdminRequest.Add(NodeId node, String address) -> add(node, address, inTouch);
+            case AdminRequest.Add(NodeId node, String address) -> add(node, address, inTouch, now);
             case AdminRequest.Replace(NodeId node, String address, NodeId replaced) ->
-                replace(node, Member.joining(address, Optional.of(replaced)), inTouch);
+                replace(node, Member.joining(address, Optional.of(replaced)), inTouch, now);
             case AdminRequest.Remove(NodeId node) ->
-                remove(node, voter -> inTouch.test(voter) && upgrade.hasReported(voter, now));
+                remove(node, voter -> inTouch.test(voter) && upgrade.hasReported(voter, now), now);
             case AdminRequest.Transfer transfer -> Passed.now(); // changes no member
             case AdminRequest.Upgrade finish -> upgrade(now);
         };
@@ -86,17 +86,17 @@ public final class MembershipChanges {
     }
 
     /** A new node may take the address of one that has stopped, but nobody could reach it at that of a running one. */
-    private Passed add(NodeId node, String address, Predicate<NodeId> inTouch) {
+    private Passed add(NodeId node, String address, Predicate<NodeId> inTouch, long at) {
         var now = consensus.configuration();
         return now.membersAt(address)
                 .filter(other -> !now.isMember(node) && inTouch.test(other))
                 .findFirst()
                 .map(other -> Passed.not("node " + other + " runs at " + address + ". Give the address of node " + node
                         + " instead: its host and its synod.peer.port"))
-                .orElseGet(() -> add(node, Member.joining(address, Optional.empty())));
+                .orElseGet(() -> add(node, Member.joining(address, Optional.empty()), at));
     }
 
-    private Passed add(NodeId node, Member member) {
+    private Passed add(NodeId node, Member member, long at) {
         var now = consensus.configuration();
         var known = now.members().get(node);
         if (known != null) {
@@ -117,10 +117,10 @@ public final class MembershipChanges {
             return Passed.not("the cluster has " + now.members().size() + " members, but at most " + VoterSet.MOST
                     + " can vote. Remove one first, or start node " + node + " with synod.node.role=observer");
         }
-        return underWay().orElseGet(() -> Passed.by(now.with(node, member)));
+        return underWay(at).orElseGet(() -> Passed.by(now.with(node, member)));
     }
 
-    private Passed replace(NodeId node, Member member, Predicate<NodeId> inTouch) {
+    private Passed replace(NodeId node, Member member, Predicate<NodeId> inTouch, long at) {
         var now = consensus.configuration();
         var replaced = member.replaces().orElseThrow();
         if (now.isMember(node)) {
@@ -129,7 +129,7 @@ public final class MembershipChanges {
         var abandoned = now.joining().filter(joining -> !inTouch.test(joining)
                 && now.membersAt(member.address()).anyMatch(joining::equals));
         if (abandoned.isPresent()) {
-            return remove(abandoned.get(), inTouch); // its disk was lost too. The node that asks will ask again
+            return remove(abandoned.get(), inTouch, at); // its disk was lost too. The node that asks will ask again
         }
         if (!now.isMember(replaced)) {
             return Passed.not("node " + replaced + " cannot be replaced, because it is not a member; members are "
@@ -138,10 +138,10 @@ public final class MembershipChanges {
         if (inTouch.test(replaced)) {
             return Passed.not("node " + replaced + " is still running. Stop it before you replace it");
         }
-        return add(node, member);
+        return add(node, member, at);
     }
 
-    private Passed remove(NodeId node, Predicate<NodeId> inTouch) {
+    private Passed remove(NodeId node, Predicate<NodeId> inTouch, long at) {
         var now = consensus.configuration();
         if (!now.isMember(node)) {
             return Passed.now();
@@ -149,7 +149,7 @@ public final class MembershipChanges {
         if (now.joining().equals(Optional.of(node))) {
             return unsettled().orElseGet(() -> Passed.by(now.without(node))); // it never voted: nothing depends on it
         }
-        var busy = underWay();
+        var busy = underWay(at);
         if (busy.isPresent()) {
             return busy.get();
         }
@@ -174,13 +174,14 @@ public final class MembershipChanges {
         var done = new AdminDecision.Accepted(raised.level(), upgrade.leftBehind(raised.level()));
         return raised.equals(now)
                 ? new Passed(done, Optional.empty())
-                : underWay().orElseGet(() -> new Passed(done, Optional.of(raised)));
+                : underWay(at).orElseGet(() -> new Passed(done, Optional.of(raised)));
     }
 
-    private Optional<Passed> underWay() {
+    private Optional<Passed> underWay(long at) {
         var joining = consensus.configuration().joining();
         if (joining.isPresent()) {
             var why = wrongAddress(joining.get(), observers.address(joining.get()))
+                    .or(() -> unreached(joining.get(), at))
                     .map(wrong -> ", but gets no vote: " + wrong)
                     .orElse(" and has not caught up yet. Wait until it votes, or remove it");
             return Optional.of(Passed.not("node " + joining.get() + " is joining" + why));
@@ -215,7 +216,7 @@ public final class MembershipChanges {
     /**
      * Returns the configuration in which the joining member votes with its disk, and the member that it replaces is
      * removed. A voter that had never started gets its disk in the same way. Empty if nobody has caught up yet, or the
-     * node has too little heap or another address.
+     * node has too little heap or another address, or a voter has not reached it.
      */
     public Optional<Configuration> promotion(long at) {
         var now = consensus.configuration();
@@ -223,7 +224,7 @@ public final class MembershipChanges {
                 .or(now::withoutDisk)
                 .filter(node -> !proposed && consensus.isSettled() && hasCaughtUp(node, at))
                 .filter(node -> memory.obstacle(node, observers.capacity(node)).isEmpty())
-                .filter(node -> wrongAddress(node, observers.address(node)).isEmpty());
+                .filter(node -> wrongAddress(node, observers.address(node)).isEmpty() && unreached(node, at).isEmpty());
         var voting = ready.flatMap(node -> observers.disk(node).map(disk -> {
             var changed = now.withDisk(node, disk);
             return Optional.ofNullable(now.members().get(node))
@@ -250,6 +251,22 @@ public final class MembershipChanges {
                                 + ". If the first is right, give it to node " + node + " in synod.peer.advertised or"
                                 + " synod.cluster.members. Otherwise remove that node, and add it with a new id and"
                                 + " an empty data directory"));
+    }
+
+    /**
+     * Names the voters that run, but have not connected to a joining member's address. That member connects by itself,
+     * so it seems well. But two such voters could not reach each other, and would be no majority.
+     */
+    private Optional<String> unreached(NodeId node, long at) {
+        var now = consensus.configuration();
+        return observers.reachedBy(node)
+                .filter(reached -> !now.isVoter(node)) // a voter without a disk counts already
+                .map(reached -> now.voters().nodes().stream()
+                        .filter(voter -> upgrade.hasReported(voter, at) && !reached.contains(voter))
+                        .toList())
+                .filter(voters -> !voters.isEmpty())
+                .map(voters -> "nodes " + voters + " have not reached its address. Wait until it votes; if that"
+                        + " address is wrong, remove it");
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.synod.paxos.Slot;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -66,6 +67,7 @@ public final class ObserverFeed {
         private long capacity;
         private long heardAt;
         private Optional<String> address = Optional.empty();
+        private Optional<Set<NodeId>> reachedBy = Optional.empty();
         private SupportedLevels levels = new SupportedLevels(FeatureLevel.FIRST, new TreeMap<>());
     }
 
@@ -117,6 +119,11 @@ public final class ObserverFeed {
     /** The address at which a reader says that others reach it. */
     public Optional<String> address(NodeId node) {
         return Optional.ofNullable(readers.get(node)).flatMap(reader -> reader.address);
+    }
+
+    /** The members that have connected to a reader's address; empty if it does not say. */
+    public Optional<Set<NodeId>> reachedBy(NodeId node) {
+        return Optional.ofNullable(readers.get(node)).flatMap(reader -> reader.reachedBy);
     }
 
     /** How large a replicated state a reader can hold, in bytes; 0 if it is no reader. */
@@ -175,6 +182,7 @@ public final class ObserverFeed {
         reader.target = consensus.chosenThrough();
         reader.heardAt = now;
         reader.address = follow.address();
+        reader.reachedBy = follow.reachedBy();
         reader.disk = follow.disk();
         reader.isUnverified = follow.isUnverified();
         reader.capacity = follow.capacity();

@@ -204,7 +204,8 @@ public final class ObserverSync {
             connect();
             var disk = Optional.of(ports.journal().disk()).filter(mine -> ports.journal().isPersistent());
             long capacity = settings.limits().capacity();
-            var follow = new Follow(wanted(), settings.address(), disk, readers.levels(), capacity, false);
+            var reachedBy = disk.flatMap(mine -> ports.transport().reachedBy());
+            var follow = new Follow(wanted(), settings.address(), disk, readers.levels(), capacity, reachedBy, false);
             ports.transport().send(node, follow);
         });
     }

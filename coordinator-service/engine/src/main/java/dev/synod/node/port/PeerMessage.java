@@ -10,6 +10,7 @@ import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -65,6 +66,8 @@ public sealed interface PeerMessage {
      * @param address the address at which other nodes can learn from the sender; empty if it does not listen
      * @param disk the disk with which the sender would vote; empty if its journal does not survive a restart
      * @param capacity how large a replicated state the sender can hold, in bytes
+     * @param reachedBy the members that have connected to the sender's address; empty if it has no disk, or its release
+     *     does not say
      * @param isUnverified whether it came without the rights of a member, so that anybody may have sent it. This is
      *     not sent: the receiver's transport sets it
      */
@@ -74,11 +77,12 @@ public sealed interface PeerMessage {
             Optional<DiskId> disk,
             SupportedLevels levels,
             long capacity,
+            Optional<Set<NodeId>> reachedBy,
             boolean isUnverified)
             implements PeerMessage {
 
         public Follow unverified() {
-            return new Follow(from, address, disk, levels, capacity, true);
+            return new Follow(from, address, disk, levels, capacity, reachedBy, true);
         }
     }
 

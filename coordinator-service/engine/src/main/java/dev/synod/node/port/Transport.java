@@ -2,6 +2,8 @@ package dev.synod.node.port;
 
 import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -37,6 +39,11 @@ public interface Transport {
      */
     default void connectTo(SortedMap<NodeId, String> nodes) {
         // Implementations that reach every node without an address need not do anything.
+    }
+
+    /** The members that have connected to this node's address, and still are; empty if the transport cannot tell. */
+    default Optional<Set<NodeId>> reachedBy() {
+        return Optional.empty(); // implementations without addresses reach every node
     }
 
     /**

@@ -248,6 +248,11 @@ public final class Detours implements Transport {
     }
 
     @Override
+    public Optional<Set<NodeId>> reachedBy() {
+        return direct.reachedBy();
+    }
+
+    @Override
     public void setMembers(SortedMap<NodeId, String> members) {
         direct.setMembers(members);
     }

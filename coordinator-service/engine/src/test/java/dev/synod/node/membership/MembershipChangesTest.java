@@ -103,7 +103,8 @@ class MembershipChangesTest {
         table.advance(Duration.ofSeconds(1));
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
         var follow = new PeerMessage.Follow(
-                new Slot(1L << 62), Optional.empty(), Optional.of(new DiskId(4)), levels, Long.MAX_VALUE, false);
+                new Slot(1L << 62), Optional.empty(), Optional.of(new DiskId(4)), levels, Long.MAX_VALUE,
+                Optional.empty(), false);
 
         president.received(added, follow.unverified());
         table.advance(Duration.ofSeconds(1));
@@ -150,6 +151,39 @@ class MembershipChangesTest {
         table.advance(Duration.ofSeconds(5));
         assertThat(table.node(4).status().membership().voting()).isTrue();
         assertThat(table.node(4).status().membership().obstacle()).isEmpty();
+    }
+
+    /** Its address was the same in both places, but wrong. After the next removal, one failure stopped the cluster. */
+    @Test
+    void aNodeGetsItsVoteOnlyWhenAllVotersHaveReachedIt() {
+        var table = new Table(3);
+        var added = new NodeId(4);
+        table.startAt(added, "four:7172");
+        table.advance(Duration.ofSeconds(2));
+        var follower = table.others(table.president()).getFirst().status().self();
+        table.hideAddress(follower, added);
+
+        table.wait(table.president().administer(new AdminRequest.Add(added, "four:7172"), WITHIN));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(table.president().status().membership().configuration().joining()).contains(added);
+        assertThat(table.wait(table.president().administer(new AdminRequest.Remove(new NodeId(1)), WITHIN)).toString())
+                .contains("nodes [" + follower + "] have not reached its address");
+
+        table.mend(follower, added);
+        table.advance(Duration.ofSeconds(2));
+        assertThat(table.node(4).status().membership().voting()).isTrue();
+    }
+
+    @Test
+    void aVoterThatIsDownNeedNotReachIt() {
+        var table = withoutNode3();
+        table.startAt(new NodeId(4), "four:7172");
+
+        table.wait(table.president().administer(new AdminRequest.Add(new NodeId(4), "four:7172"), WITHIN));
+        table.advance(Duration.ofSeconds(5));
+
+        assertThat(table.node(4).status().membership().voting()).isTrue();
     }
 
     /** The new disk was lost too, before it could vote. Only one member can join at a time. */

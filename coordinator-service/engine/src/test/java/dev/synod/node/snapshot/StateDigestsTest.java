@@ -207,7 +207,7 @@ class StateDigestsTest {
 
         var levels = new SupportedLevels(FeatureLevel.NEWEST, new TreeMap<>());
         var follow = new PeerMessage.Follow(
-                Slot.ZERO, Optional.empty(), Optional.empty(), levels, SMALL.capacity(), true);
+                Slot.ZERO, Optional.empty(), Optional.empty(), levels, SMALL.capacity(), Optional.empty(), true);
         table.node(different.number()).received(new NodeId(8), follow);
         table.advance(Duration.ofMillis(100));
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,19 +21,6 @@ class CallersIT {
     @TempDir
     private Path directory;
 
-    private Path token(String name, String... rights) throws IOException, InterruptedException {
-        var token = directory.resolve(name + ".token");
-        var line = new ArrayList<>(List.of("token", name, "--expires", "1d"));
-        line.addAll(List.of(rights));
-        int exit = new ProcessBuilder(Packaged.verb(line))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(callers().toFile()))
-                .redirectError(token.toFile())
-                .start()
-                .waitFor();
-        assertThat(exit).as(Files.readString(token)).isZero();
-        return token;
-    }
-
     private Path callers() {
         return directory.resolve("callers.yaml");
     }
@@ -42,8 +28,9 @@ class CallersIT {
     @Test
     void aTokenThatAVerbMakesOpensTheDoorToItsBearer() throws IOException, InterruptedException {
         Files.writeString(callers(), "callers:\n");
-        var operator = token("operator", "*:*:*").toString();
-        var reports = token("reports", "sessions:open:cli*", "locks:acquire:reports.*").toString();
+        var operator = CallerTokens.create(callers(), "operator", "*:*:*").toString();
+        var reports =
+                CallerTokens.create(callers(), "reports", "sessions:open:cli*", "locks:acquire:reports.*").toString();
         var settings = List.of(
                 "--server.address=0.0.0.0",
                 "--server.port=" + Ports.free(),

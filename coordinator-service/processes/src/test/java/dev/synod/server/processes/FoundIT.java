@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Timeout;
 class FoundIT {
 
     private static final String TAKE = "{\"ttl\":\"10m\"}";
+    private static final String VOTING = "/actuator/health/voting";
 
     @Test
     void withoutAMemberAndThenWithAnEmptiedDirectory() {
@@ -32,6 +33,9 @@ class FoundIT {
             second.start();
             Await.until("the node says why it does not vote", ClusterOfProcesses.START, () -> second.output()
                     .contains("its disk is new"));
+            second.awaitReady(ClusterOfProcesses.START);
+            assertThat(second.statusOf(VOTING)).isEqualTo(503);
+            Await.until("a voter counts", ClusterOfProcesses.START, () -> first.statusOf(VOTING) == 200);
 
             assertThat(second.put("/v1/locks/other/holds/a1", TAKE).number("fencingToken")).isGreaterThan(token);
             assertThat(second.get("/v1/locks/ledger").number("fencingToken")).isEqualTo(token);

@@ -65,7 +65,7 @@ class GrowthIT {
     private static InstanceProcess node(ClusterOfProcesses cluster, int id, List<Integer> ports) {
         var members = "--synod.cluster.members=1=127.0.0.1:" + ports.getFirst();
         return id == 1
-                ? cluster.add(id, "--synod.node.id=1", members)
+                ? cluster.add(id, "--synod.node.id=1", members, "--synod.cluster.alone=true")
                 : cluster.add(
                         id, "--synod.node.id=" + id, members, "--synod.peer.advertised=127.0.0.1:" + ports.getLast());
     }

@@ -70,7 +70,9 @@ class WrongConfigurationIT {
 
     @Test
     void ofCallersThatAreNotThereIsToldInOneSentenceAlsoWithPeers() throws IOException {
-        refuses(List.of("--synod.peer.port=" + Ports.free(), "--synod.security.callers=no-such"), "no-such", "callers");
+        var port = "--synod.peer.port=" + Ports.free();
+
+        refuses(List.of(port, "--synod.cluster.alone=true", "--synod.security.callers=no-such"), "no-such", "callers");
     }
 
     @Test

@@ -49,6 +49,7 @@ import org.springframework.security.web.WebAttributes;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.preauth.x509.X509AuthenticationFilter;
 import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
+import org.springframework.web.client.RestTemplate;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.json.JsonMapper;
@@ -80,8 +81,12 @@ class ApiSecurity {
     }
 
     @Bean
-    JwkSetUriJwtDecoderBuilderCustomizer issuerKeys() {
-        return decoder -> decoder.cache(new IssuerKeys(System::nanoTime));
+    JwkSetUriJwtDecoderBuilderCustomizer issuerKeys(Environment environment) {
+        var requests = IssuerRequests.of(environment);
+        return decoder -> {
+            decoder.cache(new IssuerKeys(System::nanoTime));
+            requests.map(RestTemplate::new).ifPresent(decoder::restOperations);
+        };
     }
 
     /** Also allows the type of access tokens. Source: RFC 9068, section 4. */

@@ -4,6 +4,7 @@ import dev.synod.paxos.DiskId;
 import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
+import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ final class Handshake {
         OTHER_FOUNDING,
         OLD_RELEASE,
         OTHER_CERTIFICATE,
+        NO_CALLERS,
         CROWDED
     }
 
@@ -41,6 +43,8 @@ final class Handshake {
     private record Disks(Map<Integer, Long> latest, Map<Integer, Long> all) {}
 
     private final TransportSettings settings;
+    private final long process = new SecureRandom().nextLong() | 1; // never 0
+    private volatile boolean hasCallers;
     private volatile long founding;
     private volatile Disks disks = new Disks(Map.of(), Map.of());
     private volatile Set<NodeId> members = Set.of();
@@ -54,6 +58,11 @@ final class Handshake {
     /** Sets the fingerprint of this cluster's founding record. */
     void setFounding(long fingerprint) {
         founding = fingerprint;
+    }
+
+    /** See {@link TcpTransport#requireCallers}. */
+    void requireCallers() {
+        hasCallers = true;
     }
 
     /** Sets the disks of this cluster's voters. */
@@ -94,6 +103,8 @@ final class Handshake {
                         .setFrom(settings.self().number())
                         .setTo(peer.number())
                         .setRole(role())
+                        .setProcess(process)
+                        .setHasCallers(hasCallers)
                         .setFounding(founding)
                         .putAllDisks(disks.latest())
                         .setRelease(Wire.Release.newBuilder()
@@ -166,6 +177,15 @@ final class Handshake {
         return greeting.getRole() == Wire.Role.OBSERVER && isMember(new NodeId(greeting.getFrom()))
                 ? refused(Reason.ID_OF_A_MEMBER, "node " + greeting.getFrom() + " is an observer, but has the id of a"
                         + " member. Leave out synod.node.id on the observer")
+                : Optional.empty();
+    }
+
+    /** Refuses an observer at which everybody could do what this node lets only some callers do. */
+    Optional<Refusal> lacksCallers(Wire.Greeting greeting) {
+        boolean isOpen = greeting.hasHasCallers() && !greeting.getHasCallers();
+        return hasCallers && isOpen && greeting.getRole() == Wire.Role.OBSERVER
+                ? refused(Reason.NO_CALLERS, "node " + settings.self() + " checks the rights of callers, but this"
+                        + " observer would let everybody do everything. Give it the same synod.security.callers")
                 : Optional.empty();
     }
 

@@ -22,7 +22,7 @@ final class IncomingStream extends FrameStream {
     private Optional<NodeId> from = Optional.empty();
     private volatile Optional<MessageSender> sender = Optional.empty();
     private volatile NodeRelease release = NodeRelease.THIS;
-    private Wire.Greeting greeting = Wire.Greeting.getDefaultInstance();
+    private volatile Wire.Greeting greeting = Wire.Greeting.getDefaultInstance();
     private boolean isMember;
     private boolean hasPreface;
 
@@ -60,8 +60,13 @@ final class IncomingStream extends FrameStream {
 
     /** Whether the peer may do more than ask. A node that joins may do so from the moment at which it is added. */
     private boolean isMember() {
-        isMember = isMember || (from.isPresent() && greeting.getRole() != Wire.Role.OBSERVER && mayBeMember());
+        isMember = isMember || (from.isPresent() && !isOfObserver() && mayBeMember());
         return isMember;
+    }
+
+    /** Any thread may call this. */
+    boolean isOfObserver() {
+        return greeting.getRole() == Wire.Role.OBSERVER;
     }
 
     /** Whether the peer has a member's certificate. Without TLS, everybody is trusted. */

@@ -1,7 +1,6 @@
 package dev.synod.server.transport;
 
 import dev.synod.node.port.AdminDecision;
-import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
@@ -31,7 +30,7 @@ final class MessageReceiver {
     /** As {@link #take}, for a node that is not a member: drops everything but questions and its report. */
     void takeQuestions(NodeId from, Optional<List<Wire.PeerMessage>> messages, IncomingStream stream) {
         read(from, messages, message -> {
-            if (!hasTakenId(from) && isQuestion(from, message) && !declinesAddition(from, message, stream)) {
+            if (!hasTakenId(from) && isQuestion(from, message) && !declinesAdminRequest(from, message, stream)) {
                 var marked = message instanceof PeerMessage.Follow follow ? follow.unverified() : message;
                 transport.inbox().received(from, marked);
             }
@@ -48,14 +47,14 @@ final class MessageReceiver {
         return isTaken;
     }
 
-    /** Only a member's certificate may add members: the sender could add its own host, and then have one. */
-    private static boolean declinesAddition(NodeId from, PeerMessage message, IncomingStream stream) {
+    /** Only members may change the cluster itself. An observer could add its own host, or remove all voters but one. */
+    private static boolean declinesAdminRequest(NodeId from, PeerMessage message, IncomingStream stream) {
         var request = message instanceof PeerMessage.Relayed relayed ? relayed.message() : message;
-        if (request instanceof PeerMessage.AskAdmin(long life, long number, var wanted)
-                && (wanted instanceof AdminRequest.Add || wanted instanceof AdminRequest.Replace)
-                && !stream.mayBeMember()) {
+        if (request instanceof PeerMessage.AskAdmin(long life, long number, _)) {
+            var what = stream.isOfObserver() ? " is an observer" : " has no certificate of a member";
             var _ = stream.send(new PeerMessage.AdminAnswer(life, number, new AdminDecision.Declined("node " + from
-                    + " has no certificate of a member, so it may not add one. Send this request to a voter")));
+                    + what + ", so it may not change the members, the president or the feature level. Send this"
+                    + " request to a voter")));
             return true;
         }
         return false;

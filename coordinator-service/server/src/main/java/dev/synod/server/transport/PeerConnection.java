@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The connection to one peer: a stream, and a new one whenever it ends. Everything except {@link #isOpen}, {@link
- * #lastRefusal}, {@link #isUnstable} and {@link #send} runs on the event loop.
+ * #lastRefusal}, {@link #isUnstable}, {@link #isUnreached} and {@link #send} runs on the event loop.
  */
 final class PeerConnection implements OutgoingStream.Events {
 
@@ -36,6 +36,9 @@ final class PeerConnection implements OutgoingStream.Events {
     private static final int SILENCES = 3;
 
     private static final Duration SOON = Duration.ofMinutes(1);
+
+    /** Time for a peer to learn that it is a member, and for this node to try again. */
+    private static final Duration TO_REACH = Duration.ofSeconds(3);
 
     /** A refusal may name several hosts, and its remedy comes last. */
     private static final int LONGEST_REASON = 1_000;
@@ -60,6 +63,7 @@ final class PeerConnection implements OutgoingStream.Events {
     private boolean closed;
     private volatile int silences;
     private volatile long endedAt;
+    private volatile long triedSince = System.nanoTime();
     private volatile Optional<String> lastRefusal = Optional.empty();
 
     PeerConnection(TransportContext transport, NodeId peer, PeerAddress address) {
@@ -88,6 +92,11 @@ final class PeerConnection implements OutgoingStream.Events {
     /** Whether streams have lately fallen silent again and again. */
     boolean isUnstable() {
         return silences >= SILENCES && System.nanoTime() - endedAt < SOON.toNanos();
+    }
+
+    /** Whether no attempt to connect has succeeded for some seconds. */
+    boolean isUnreached() {
+        return !isOpen() && System.nanoTime() - triedSince > TO_REACH.toNanos();
     }
 
     void send(PeerMessage message) {
@@ -213,7 +222,11 @@ final class PeerConnection implements OutgoingStream.Events {
             }
             transport.inbox().replaced(peer, new NodeId(farewell.getFound()));
         }
+        if (farewell.getDuplicate()) {
+            transport.duplicates().found(transport.settings().self());
+        }
         if (wasWelcome) {
+            triedSince = System.nanoTime();
             LOG.info("node={} peer={} lost: {}", transport.settings().self(), peer, reason);
             transport.inbox().connectionLost(peer);
         } else {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The connections to all peers that this node connects to. The set of peers may change. Any thread may call this class.
@@ -80,8 +81,17 @@ final class PeerConnections {
 
     /** See {@link TcpTransport#unstablePeers}. */
     List<NodeId> unstablePeers() {
+        return peers(PeerConnection::isUnstable);
+    }
+
+    /** See {@link TcpTransport#unreached}. */
+    List<NodeId> unreached() {
+        return peers(PeerConnection::isUnreached);
+    }
+
+    private List<NodeId> peers(Predicate<PeerConnection> which) {
         return connections.entrySet().stream()
-                .filter(entry -> entry.getValue().isUnstable())
+                .filter(entry -> which.test(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

@@ -17,9 +17,11 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,6 +116,7 @@ final class PeerServer {
                 .refusal(greeting)
                 .or(() -> stranger(greeting, stream))
                 .or(() -> transport.handshake().takenId(greeting))
+                .or(() -> transport.handshake().lacksCallers(greeting))
                 .or(() -> open >= most ? Optional.of(crowded()) : Optional.empty());
     }
 
@@ -173,6 +176,9 @@ final class PeerServer {
         open++;
         strangers.remove(stream);
         stream.accept(from, greeting);
+        if (isOfMember(from, stream) && stream.mayBeMember()) {
+            transport.duplicates().greeted(from, greeting.getProcess());
+        }
         if (greeting.getRole() != Wire.Role.ROLE_NOT_SAID) {
             stream.answerBy(new MessageSender(transport, from));
             answers.add(stream);
@@ -186,10 +192,23 @@ final class PeerServer {
 
     private void endIfReplaced(NodeId from, IncomingStream older) {
         if (displaced.containsKey(older)) {
-            older.end(FrameStream.refusal("node " + from + " opened a newer stream to node "
+            var farewell = FrameStream.refusal("node " + from + " opened a newer stream to node "
                     + transport.settings().self()
-                    + ". If this happens repeatedly, two processes have the same synod.node.id"));
+                    + ". If this happens repeatedly, two processes have the same synod.node.id");
+            older.end(farewell.toBuilder().setDuplicate(transport.duplicates().nodes().contains(from)).build());
         }
+    }
+
+    private boolean isOfMember(NodeId from, IncomingStream stream) {
+        return transport.handshake().isMember(from) && !stream.isOfObserver();
+    }
+
+    /** The members that have a stream to this node. Any thread may call this. */
+    Set<NodeId> members() {
+        return streams.entrySet().stream()
+                .filter(entry -> isOfMember(entry.getKey(), entry.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     SortedMap<NodeId, NodeRelease> releases() {

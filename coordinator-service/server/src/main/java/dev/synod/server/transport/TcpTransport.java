@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -200,6 +201,29 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /** The peers whose streams have lately fallen silent again and again, although each was accepted. */
     public List<NodeId> unstablePeers() {
         return connections.unstablePeers();
+    }
+
+    /** The peers to which this node has failed to connect for some seconds. */
+    public List<NodeId> unreached() {
+        return connections.unreached();
+    }
+
+    /** The members that have lately run as two processes; this node too, if a peer has said so. */
+    public List<NodeId> duplicates() {
+        return transport.duplicates().nodes();
+    }
+
+    @Override
+    public Optional<Set<NodeId>> reachedBy() {
+        return Optional.of(peerServer.members());
+    }
+
+    /**
+     * Says that this node's API checks the rights of callers, and refuses observers that say that theirs does not. Call
+     * this before {@link #start}.
+     */
+    public void requireCallers() {
+        transport.handshake().requireCallers();
     }
 
     @Override

@@ -39,6 +39,7 @@ record TransportContext(
         InboxReference inbox,
         LongAdder dropped,
         LogOnce once,
+        Duplicates duplicates,
         Queue<MessageSender> due,
         FrameBudget ofMembers,
         FrameBudget ofObservers) {
@@ -64,7 +65,8 @@ record TransportContext(
     private TransportContext(
             TransportSettings settings, EventLoop loop, InboxReference inbox, LongAdder dropped, LogOnce once) {
         this(settings, new Handshake(settings), guard(settings), loop, inbox, dropped, once,
-                new ConcurrentLinkedQueue<>(), budget(settings.self(), "members", dropped, once),
+                new Duplicates(System::nanoTime), new ConcurrentLinkedQueue<>(),
+                budget(settings.self(), "members", dropped, once),
                 budget(settings.self(), "observers", dropped, once));
     }
 

@@ -17,6 +17,8 @@ import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.ops.CertificateProblems;
 import dev.synod.server.ops.ClusterHealth;
 import dev.synod.server.ops.CounterMetrics;
+import dev.synod.server.ops.DuplicateProblems;
+import dev.synod.server.ops.GrownClusterProblems;
 import dev.synod.server.ops.LoopHealth;
 import dev.synod.server.ops.LostJournalProblems;
 import dev.synod.server.ops.MemberProblems;
@@ -27,7 +29,9 @@ import dev.synod.server.ops.StatusReporter;
 import dev.synod.server.ops.StorageHealth;
 import dev.synod.server.ops.SynodInfoContributor;
 import dev.synod.server.ops.Tracing;
+import dev.synod.server.ops.UnreachedMemberProblems;
 import dev.synod.server.ops.UnstablePeerProblems;
+import dev.synod.server.ops.VotingHealth;
 import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
@@ -84,7 +88,11 @@ class NodeBeans {
     PeerTransport peers(OpenedJournal opened, Environment environment, SslBundles bundles) {
         ApiAddress.refuseAnyAuthority(environment, bundles); // here, since no port is open yet
         var peer = Binder.get(environment).bindOrCreate("synod.peer", SynodServerProperties.Peer.class);
-        return new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release(environment));
+        var peers = new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release(environment));
+        if (environment.containsProperty(ApiSecurityConfiguration.FILE)) {
+            peers.requireCallers();
+        }
+        return peers;
     }
 
     @Bean
@@ -188,6 +196,11 @@ class NodeBeans {
         return new StorageHealth(node::status, opened.damage());
     }
 
+    @Bean("vote")
+    VotingHealth votingHealth(Node node) {
+        return new VotingHealth(node::status);
+    }
+
     @Bean
     CertificateProblems certificateProblems(SslBundles bundles) {
         return new CertificateProblems(new SslInfo(bundles), InstantSource.system());
@@ -208,6 +221,21 @@ class NodeBeans {
         var plan = opened.plan();
         boolean isVoter = plan.role() == NodeConfiguration.Role.VOTER;
         return new MemberProblems(isVoter ? plan.members().addresses().keySet() : Set.of(), node::status);
+    }
+
+    @Bean
+    GrownClusterProblems grownClusterProblems(Node node, OpenedJournal opened) {
+        return new GrownClusterProblems(opened.plan().isAlone() && opened.plan().mayFoundAlone(), node::status);
+    }
+
+    @Bean
+    UnreachedMemberProblems unreachedMemberProblems(Node node, PeerTransport peers) {
+        return new UnreachedMemberProblems(node::status, peers::unreached, peers::reachedBy);
+    }
+
+    @Bean
+    DuplicateProblems duplicateProblems(PeerTransport peers) {
+        return new DuplicateProblems(peers::duplicates);
     }
 
     @Bean

@@ -8,6 +8,7 @@ import dev.synod.server.archive.ArchiveSettings;
 import dev.synod.server.journal.jpa.DatabaseSettings;
 import dev.synod.server.transport.PeerAddress;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param members the nodes in {@code synod.cluster.members}; includes this node if the cluster starts with it
  * @param peers where this node listens to its peers; empty if it does not
+ * @param mayFoundAlone whether this node founds a cluster of one if it has no data and knows no other node
  * @param window how many events a topic keeps; empty if the settings do not say
  * @param database where the journal is; empty if it is in {@code directory}
  * @param archive where all events are archived; empty if they are not
@@ -25,6 +27,7 @@ public record NodeConfiguration(
         Role role,
         MemberAddresses members,
         Optional<PeerAddress> peers,
+        boolean mayFoundAlone,
         Path directory,
         Optional<DatabaseSettings> database,
         DamagePolicy onDamage,
@@ -60,7 +63,12 @@ public record NodeConfiguration(
 
     /** Whether this node has connections to others. A cluster of one that does not listen has none. */
     public boolean hasPeers() {
-        return peers.isPresent() || !members.peersOf(self()).isEmpty();
+        return peers.isPresent() || !isAlone();
+    }
+
+    /** Whether the settings name no other node. The cluster may have more members all the same. */
+    boolean isAlone() {
+        return members.peersOf(self()).isEmpty();
     }
 
     /**
@@ -98,6 +106,7 @@ public record NodeConfiguration(
                 role,
                 address.members(),
                 address.listen(),
+                Objects.requireNonNullElse(properties.cluster().alone(), address.listen().isEmpty()),
                 directory,
                 database,
                 onDamage,
@@ -114,6 +123,7 @@ public record NodeConfiguration(
                 role,
                 others,
                 peers,
+                mayFoundAlone,
                 directory,
                 database,
                 onDamage,
@@ -130,6 +140,7 @@ public record NodeConfiguration(
                 Role.OBSERVER,
                 others,
                 Optional.empty(),
+                mayFoundAlone,
                 directory,
                 database,
                 onDamage,

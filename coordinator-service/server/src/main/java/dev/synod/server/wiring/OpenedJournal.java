@@ -84,11 +84,32 @@ record OpenedJournal(NodeConfiguration plan, Journal journal, Optional<String> d
         };
     }
 
+    /**
+     * A server beside each instance of an application would make each of them the leader. And a first node that has
+     * lost its disk cannot know that its cluster has grown: it would found a second one.
+     */
+    private static void refuseUnaskedFounding(NodeConfiguration plan) {
+        if (plan.isAlone() && !plan.mayFoundAlone() && !hasJournal(plan)) {
+            throw new InvalidServerSettingException("this node has no data, and " + MemberAddresses.SETTING
+                    + " names no other node, so it would found a new cluster of one. If it belongs to a cluster, name"
+                    + " all members there; beside an application, also set synod.node.role=observer. If all your"
+                    + " applications are to use this one node, set synod.cluster.alone=true (in a container,"
+                    + " SYNOD_CLUSTER_ALONE=true)");
+        }
+    }
+
+    private static boolean hasJournal(NodeConfiguration plan) {
+        return plan.database()
+                .map(database -> JpaJournal.exists(database, new Identity(plan.clusterId(), plan.self())))
+                .orElseGet(() -> PreviousNodes.of(plan.directory()).isFounded());
+    }
+
     private static OpenedJournal voter(NodeConfiguration plan) {
+        refuseUnaskedFounding(plan);
         try {
             return new OpenedJournal(plan, ReplayedJournal.of(opened(plan)), Optional.empty());
         } catch (DamagedJournalException damaged) {
-            if (plan.members().peersOf(plan.self()).isEmpty()) {
+            if (plan.isAlone()) {
                 throw damaged; // no other node could accept a replacement
             }
             boolean replaces = plan.onDamage() == DamagePolicy.REPLACE && plan.database().isEmpty();

@@ -11,6 +11,7 @@ import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -88,6 +89,24 @@ final class PeerTransport implements Transport, AutoCloseable {
     @Override
     public void setLevel(int inForce) {
         tcp.ifPresent(transport -> transport.setLevel(inForce));
+    }
+
+    @Override
+    public Optional<Set<NodeId>> reachedBy() {
+        return tcp.flatMap(TcpTransport::reachedBy);
+    }
+
+    /** See {@link TcpTransport#requireCallers}. */
+    void requireCallers() {
+        tcp.ifPresent(TcpTransport::requireCallers);
+    }
+
+    List<NodeId> unreached() {
+        return tcp.map(TcpTransport::unreached).orElseGet(List::of);
+    }
+
+    List<NodeId> duplicates() {
+        return tcp.map(TcpTransport::duplicates).orElseGet(List::of);
     }
 
     List<NodeId> unstablePeers() {

@@ -57,7 +57,7 @@ final class RemovedNodeCheck {
         return plan.role() == NodeConfiguration.Role.VOTER
                 && plan.onDamage() == DamagePolicy.REPLACE
                 && plan.database().isEmpty()
-                && !plan.members().peersOf(plan.self()).isEmpty();
+                && !plan.isAlone();
     }
 
     /**

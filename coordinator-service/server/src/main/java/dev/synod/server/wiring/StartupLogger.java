@@ -1,6 +1,7 @@
 package dev.synod.server.wiring;
 
 import dev.synod.node.port.NodeStatus;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,18 +39,22 @@ final class StartupLogger implements ApplicationListener<ApplicationReadyEvent> 
                 plan.peers().map(Object::toString).orElse("none"),
                 storage());
         if (System.getProperty(TERMINAL) != null) {
-            System.out.println(welcome(url, node.get().ready()));
+            System.out.println(welcome(url, node.get().ready(), isClusterOfOne()));
         }
     }
 
-    static String welcome(String url, boolean isReady) {
+    private boolean isClusterOfOne() {
+        return node.get().membership().configuration().members().keySet().equals(Set.of(plan.self()));
+    }
+
+    static String welcome(String url, boolean isReady, boolean isAlone) {
         var option = url.endsWith(":7171") ? "" : " --url " + url;
         return isReady
                 ? """
 
-                    Synod is ready. Its dashboard: %s/
+                    Synod is ready%s. Its dashboard: %s/
                     Try it in another terminal:    ./synod lock hello%s -- echo "I hold the lock"
-                    """.formatted(url, option)
+                    """.formatted(isAlone ? ", as a cluster of one" : "", url, option)
                 : """
 
                     Synod has started, and waits for a majority of the cluster's members. Its dashboard: %s/

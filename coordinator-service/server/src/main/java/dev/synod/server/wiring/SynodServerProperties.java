@@ -50,8 +50,11 @@ public record SynodServerProperties(
      *     from voting for each other
      * @param members the members that a new cluster starts with, as {@code 1=host:7172,2=host:7172,3=host:7172}; a
      *     cluster of one if missing. For an observer, or a node that joins later: the nodes that it contacts first
+     * @param alone whether a node without data may found a cluster of one. Default: only without a port for other
+     *     nodes, and not in the image. Remove it once the cluster has grown
      */
-    public record Cluster(@DefaultValue("synod") String id, @Nullable List<String> members) {}
+    public record Cluster(
+            @DefaultValue("synod") String id, @Nullable List<String> members, @Nullable Boolean alone) {}
 
     /**
      * Connections between nodes.
@@ -118,7 +121,21 @@ public record SynodServerProperties(
      *     {@code callers}, it refuses requests for other hosts and from web pages of other hosts
      */
     public record Security(
-            @Nullable Path callers, @DefaultValue("false") boolean open, @DefaultValue List<String> hosts) {}
+            @Nullable Path callers,
+            @DefaultValue("false") boolean open,
+            @DefaultValue List<String> hosts,
+            @DefaultValue Issuer issuer) {
+
+        /**
+         * How a node fetches the keys that verify JWTs. It reads both files again for each request to the issuer.
+         *
+         * @param authority PEM file with the authorities that may sign the certificate of the issuer of JWTs.
+         *     Default: those that Java trusts
+         * @param tokenFile file with a bearer token that this node sends to {@code jwk-set-uri}, such as that of its
+         *     service account
+         */
+        public record Issuer(@Nullable Path authority, @Nullable Path tokenFile) {}
+    }
 
     /**
      * The audit log: one line of JSON for each request of the API, with the caller, its address, the operation and

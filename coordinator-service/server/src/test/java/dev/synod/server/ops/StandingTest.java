@@ -66,6 +66,29 @@ class StandingTest {
         }
 
         @Test
+        void countsAsAVoterOnlyWhileItVotes() {
+            assertThat(new VotingHealth(() -> FOLLOWING).health().getStatus()).isEqualTo(Status.UP);
+            assertThat(List.of(
+                            keeping(FOLLOWING, true, false),
+                            membership(FOLLOWING, FOUNDERS, false),
+                            membership(FOLLOWING, FOUNDERS.without(SELF), true)))
+                    .allSatisfy(status -> assertThat(new VotingHealth(() -> status).health().getStatus())
+                            .isEqualTo(Status.OUT_OF_SERVICE));
+        }
+
+        @Test
+        void warnsIfTheFirstNodeOfAGrownClusterWouldFoundAnother() {
+            var ofOne = membership(FOLLOWING, FOUNDERS.without(new NodeId(1)).without(new NodeId(3)), true);
+
+            assertThat(new GrownClusterProblems(true, () -> ofOne).problems()).isEmpty();
+            assertThat(new GrownClusterProblems(false, () -> FOLLOWING).problems()).isEmpty();
+            assertThat(new GrownClusterProblems(true, () -> FOLLOWING).problems())
+                    .singleElement()
+                    .asString()
+                    .contains("may-found-again", "synod.cluster.alone");
+        }
+
+        @Test
         void withADamagedJournalIsDownWithTheSentenceThatWasFound() {
             var keeping = new StorageHealth(() -> FOLLOWING, Optional.of("it is torn"));
             var health = keeping.health();

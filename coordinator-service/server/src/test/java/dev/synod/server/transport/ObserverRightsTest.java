@@ -50,25 +50,28 @@ final class ObserverRightsTest {
         log.close();
     }
 
-    static Stream<PeerMessage> additions() {
+    static Stream<PeerMessage> adminRequests() {
         return Stream.of(
                 ADD,
+                new AskAdmin(5, 6, new AdminRequest.Remove(new NodeId(3))),
+                new AskAdmin(5, 6, new AdminRequest.Transfer(Optional.empty())),
+                new AskAdmin(5, 6, new AdminRequest.Upgrade()),
                 new AskAdmin(5, 6, new AdminRequest.Replace(NINE, OBSERVER + ":1", new NodeId(3))),
                 new PeerMessage.Relayed(NINE, new NodeId(2), ADD));
     }
 
     /** With its own host among the members, its certificate would be a member's. */
     @ParameterizedTest
-    @MethodSource("additions")
-    void itCannotAddAMemberAndIsToldWhoCan(PeerMessage addition) {
+    @MethodSource("adminRequests")
+    void itCannotChangeTheClusterAndIsToldWhoCan(PeerMessage request) {
         var observer = nodes.caller(9, Role.OBSERVER, holder(OBSERVER));
 
-        assertThat(isHeard(observer, addition)).isFalse();
+        assertThat(isHeard(observer, request)).isFalse();
 
         Loopback.await("the answer", WITHIN, () -> !nodes.heard(9).letters().isEmpty());
         assertThat(nodes.heard(9).letters().getFirst().message()).isEqualTo(new AdminAnswer(
-                5, 6, new AdminDecision.Declined("node 9 has no certificate of a member, so it may not add one. Send"
-                        + " this request to a voter")));
+                5, 6, new AdminDecision.Declined("node 9 is an observer, so it may not change the members, the"
+                        + " president or the feature level. Send this request to a voter")));
     }
 
     @Test
@@ -76,16 +79,16 @@ final class ObserverRightsTest {
         assertThat(isHeard(nodes.caller(9, Role.MEMBER, holder(OBSERVER, host(9))), ADD)).isFalse();
     }
 
-    @Test
-    void itPassesOnOtherAdminRequests() {
-        var transfer = new AskAdmin(5, 6, new AdminRequest.Transfer(Optional.empty()));
-
-        assertThat(isHeard(nodes.caller(9, Role.OBSERVER, holder(OBSERVER)), transfer)).isTrue();
+    @ParameterizedTest
+    @MethodSource("adminRequests")
+    void aMembersCertificateDoesNotHelpIt(PeerMessage request) {
+        assertThat(isHeard(nodes.caller(9, Role.OBSERVER, holder(host(2))), request)).isFalse();
     }
 
-    @Test
-    void anObserverWithAMembersCertificateMayAdd() {
-        assertThat(isHeard(nodes.caller(9, Role.OBSERVER, holder(host(2))), ADD)).isTrue();
+    @ParameterizedTest
+    @MethodSource("adminRequests")
+    void aVoterPassesTheseRequestsOn(PeerMessage request) {
+        assertThat(isHeard(nodes.caller(2, Role.MEMBER, holder(host(2))), request)).isTrue();
     }
 
     /** Its stream stays open for some seconds. It could name the new member's disk, or confirm a ballot for it. */
@@ -108,7 +111,8 @@ final class ObserverRightsTest {
     @Test
     void onlyAMembersRequestToLearnIsVerified() {
         var levels = new SupportedLevels(1, new TreeMap<>());
-        var follow = new PeerMessage.Follow(Slot.ZERO, Optional.empty(), Optional.of(new DiskId(9)), levels, 0, false);
+        var follow = new PeerMessage.Follow(Slot.ZERO, Optional.empty(), Optional.of(new DiskId(9)), levels, 0,
+                Optional.empty(), false);
 
         assertThat(isHeard(nodes.caller(9, Role.MEMBER, holder(OBSERVER, host(9))), follow)).isFalse();
         assertThat(nodes.heard(1).has(follow.unverified())).isTrue();

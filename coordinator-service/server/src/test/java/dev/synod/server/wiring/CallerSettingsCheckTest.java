@@ -13,6 +13,8 @@ final class CallerSettingsCheckTest {
 
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
     private static final String KEY = "--" + JWT + ".public-key-location=";
+    private static final String AUDIENCE = "--" + JWT + ".audiences=synod";
+    private static final String TOKEN = "--synod.security.issuer.token-file=token";
 
     private static void readWithCallers(String... settings) {
         var environment = new StandardEnvironment();
@@ -41,8 +43,32 @@ final class CallerSettingsCheckTest {
     void aKeyFileNeedsItsScheme() {
         assertThatThrownBy(() -> readWithCallers(KEY + "/keys/k.pem"))
                 .hasMessage(JWT + ".public-key-location is /keys/k.pem. Write file:/keys/k.pem");
-        assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", "--spring.mvc.servlet.path=/"))
+        assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", AUDIENCE, "--spring.mvc.servlet.path=/"))
                 .doesNotThrowAnyException();
-        assertThatCode(() -> readWithCallers(KEY + "base64:LS0t")).doesNotThrowAnyException();
+        assertThatCode(() -> readWithCallers(KEY + "base64:LS0t", AUDIENCE)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"issuer-uri=https://a.example", "jwk-set-uri=https://a.example", "public-key-location=a:b"})
+    void jwtsNeedAnAudience(String keys) {
+        var setting = "--" + JWT + "." + keys;
+
+        assertThatThrownBy(() -> readWithCallers(setting)).hasMessageStartingWith(JWT + ".audiences is not set");
+        assertThatThrownBy(() -> readWithCallers(setting, "--" + JWT + ".audiences="))
+                .hasMessageStartingWith(JWT + ".audiences is not set");
+        assertThatCode(() -> readWithCallers(setting, "--" + JWT + ".audiences[0]=synod")).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"issuer-uri=https://a.example", "jwk-set-uri=http://a.example"})
+    void theNodesTokenGoesOnlyToAnEncryptedAddressInTheSettings(String keys) {
+        assertThatThrownBy(() -> readWithCallers("--" + JWT + "." + keys, AUDIENCE, TOKEN))
+                .hasMessageContainingAll("token-file is set", "jwk-set-uri is no https address");
+    }
+
+    @Test
+    void anAuthorityIsNotIgnored() {
+        assertThatThrownBy(() -> readWithCallers("--synod.security.issuer.authority=ca.crt"))
+                .hasMessageContaining("no keys are fetched by https");
     }
 }

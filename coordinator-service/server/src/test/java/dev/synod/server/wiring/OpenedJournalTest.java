@@ -12,6 +12,7 @@ import dev.synod.paxos.Effect.Persist;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.server.journal.FileJournal;
+import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -153,6 +158,40 @@ class OpenedJournalTest {
         damage();
 
         assertThatThrownBy(() -> OpenedJournal.open(alone)).isInstanceOf(DamagedJournalException.class);
+    }
+
+    /** As the image; as a node that wants to grow on one machine; and on several. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "synod.cluster.alone=false", "synod.peer.port=7101", "synod.cluster.members=1=127.0.0.1:7101"
+    })
+    void aClusterOfOneIsFoundedOnlyIfAskedAndThenAlwaysStarts(String setting) {
+        var id = setting.contains("members") ? "synod.node.id=1" : "synod.node.role=voter";
+        var data = "synod.node.data-dir=" + directory;
+        var unasked = read(List.of(data, id, setting));
+
+        assertThatThrownBy(() -> OpenedJournal.open(unasked))
+                .isInstanceOf(InvalidServerSettingException.class)
+                .hasMessageContainingAll("synod.cluster.members", "synod.cluster.alone=true", "observer");
+        assertThat(directory).isEmptyDirectory();
+
+        OpenedJournal.open(read(List.of(data, id, setting, "synod.cluster.alone=true"))).journal().close();
+        OpenedJournal.open(unasked).journal().close();
+    }
+
+    @Test
+    void theSameHoldsForAJournalInADatabase() {
+        var name = "alone_" + UUID.randomUUID().toString().replace("-", "");
+        Postgres.shared().execute("create database " + name);
+        var url = Postgres.shared().at("/" + name).url();
+        BiFunction<String, Boolean, NodeConfiguration> plan = (cluster, alone) -> read(List.of(
+                "synod.journal.type=jpa", "synod.journal.url=" + url, "synod.journal.username=postgres",
+                "synod.node.data-dir=" + directory, "synod.cluster.id=" + cluster, "synod.cluster.alone=" + alone));
+
+        assertThatThrownBy(() -> OpenedJournal.open(plan.apply("shop", false))).hasMessageContaining("has no data");
+        OpenedJournal.open(plan.apply("shop", true)).journal().close();
+        OpenedJournal.open(plan.apply("shop", false)).journal().close();
+        assertThatThrownBy(() -> OpenedJournal.open(plan.apply("other", false))).hasMessageContaining("has no data");
     }
 
     @Test

@@ -34,11 +34,13 @@ class StartTest {
 
     @Test
     void theFirstCommandIsForThisServer() {
-        assertThat(StartupLogger.welcome("http://127.0.0.1:7171", true))
-                .contains("is ready", "http://127.0.0.1:7171/", "./synod lock hello -- ")
+        assertThat(StartupLogger.welcome("http://127.0.0.1:7171", true, true))
+                .contains("is ready, as a cluster of one", "http://127.0.0.1:7171/", "./synod lock hello -- ")
                 .doesNotContain("--url");
-        assertThat(StartupLogger.welcome("http://127.0.0.1:8080", true)).contains("--url http://127.0.0.1:8080");
-        assertThat(StartupLogger.welcome("http://127.0.0.1:7171", false))
+        assertThat(StartupLogger.welcome("http://127.0.0.1:8080", true, false))
+                .contains("--url http://127.0.0.1:8080")
+                .doesNotContain("cluster of one");
+        assertThat(StartupLogger.welcome("http://127.0.0.1:7171", false, false))
                 .contains("waits for a majority", "./synod status")
                 .doesNotContain("is ready");
     }

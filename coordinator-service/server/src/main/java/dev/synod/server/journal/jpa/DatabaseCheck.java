@@ -1,5 +1,6 @@
 package dev.synod.server.journal.jpa;
 
+import dev.synod.server.database.SqlStates;
 import dev.synod.server.journal.storage.JournalFailedException;
 import dev.synod.server.journal.storage.JournalRefusedException;
 import java.sql.Connection;
@@ -18,6 +19,8 @@ final class DatabaseCheck {
 
     private static final String QUESTION = """
             select current_setting('synchronous_commit'), current_setting('fsync'), pg_is_in_recovery()""";
+
+    private static final String JOURNAL = "select 1 from synod_journal_node where cluster = ? and node = ?";
 
     /** With these values, a finished transaction is on the database's own disk. With the others it may not be. */
     private static final Set<String> DURABLE = Set.of("on", "remote_apply");
@@ -40,6 +43,23 @@ final class DatabaseCheck {
             answer.next();
             refuse(answer.getString(1), answer.getString(2), answer.getBoolean(3));
         } catch (SQLException failed) {
+            throw notReached(failed);
+        }
+    }
+
+    /** Throws as {@link #pass} does if the database cannot be asked. */
+    boolean hasJournal(NodeKey key) {
+        try (var connection = DriverManager.getConnection(settings.url(), JournalConnections.properties(settings));
+                var question = connection.prepareStatement(JOURNAL)) {
+            question.setString(1, key.cluster());
+            question.setInt(2, key.node());
+            try (var answer = question.executeQuery()) {
+                return answer.next();
+            }
+        } catch (SQLException failed) {
+            if (SqlStates.tellsOf(failed, SqlStates.UNDEFINED_TABLE)) {
+                return false;
+            }
             throw notReached(failed);
         }
     }

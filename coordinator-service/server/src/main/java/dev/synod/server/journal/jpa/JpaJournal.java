@@ -76,6 +76,11 @@ public final class JpaJournal implements Journal {
     /** A snapshot in the database. */
     private record Kept(Slot through, UUID id) {}
 
+    /** Whether the database has a journal of the node. Creates nothing. */
+    public static boolean exists(DatabaseSettings settings, Identity identity) {
+        return new DatabaseCheck(settings).hasJournal(NodeKey.of(identity));
+    }
+
     /** Opens the journal of the node, or creates it if the database has none. */
     public static JpaJournal open(DatabaseSettings settings, Identity identity) {
         JournalDatabase database = doing(settings, "opened", () -> JournalDatabase.open(settings, identity));

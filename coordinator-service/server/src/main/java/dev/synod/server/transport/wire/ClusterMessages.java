@@ -15,11 +15,16 @@ import dev.synod.paxos.Member;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.v1.Wire;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Converts messages about the cluster itself to protobuf and back. */
 final class ClusterMessages {
+
+    /** Far more than a cluster has, also while its members change. */
+    private static final int MOST_MEMBERS = 100;
 
     private ClusterMessages() {}
 
@@ -30,6 +35,8 @@ final class ClusterMessages {
                 .setCapacity(follow.capacity());
         follow.disk().ifPresent(disk -> wire.setDisk(disk.number()));
         follow.address().ifPresent(wire::setAddress);
+        follow.reachedBy().ifPresent(nodes -> wire.setReachedBy(
+                Wire.Nodes.newBuilder().addAllIds(nodes.stream().map(NodeId::number).sorted().toList())));
         return wire;
     }
 
@@ -40,7 +47,15 @@ final class ClusterMessages {
                 wire.hasDisk() ? Optional.of(new DiskId(wire.getDisk())) : Optional.empty(),
                 levels(wire.getLevels()),
                 natural(wire.getCapacity()),
+                wire.hasReachedBy() ? Optional.of(nodes(wire.getReachedBy())) : Optional.empty(),
                 false);
+    }
+
+    private static Set<NodeId> nodes(Wire.Nodes wire) {
+        if (wire.getIdsCount() > MOST_MEMBERS) {
+            throw new IllegalArgumentException("a node that " + wire.getIdsCount() + " members have reached");
+        }
+        return wire.getIdsList().stream().map(NodeId::new).collect(Collectors.toUnmodifiableSet());
     }
 
     static Wire.Levels.Builder toWire(SupportedLevels levels) {

@@ -23,6 +23,7 @@ import dev.synod.paxos.Vote;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -96,7 +97,8 @@ final class RandomMessages {
 
     private List<PeerMessage> cluster() {
         return List.of(
-                new PeerMessage.Follow(slot(), maybe(this::address), maybe(this::disk), levels(), number(), false),
+                new PeerMessage.Follow(slot(), maybe(this::address), maybe(this::disk), levels(), number(),
+                        maybe(() -> Set.copyOf(List.of(node(), node()))), false),
                 new PeerMessage.Report(
                         number(),
                         levels(),
