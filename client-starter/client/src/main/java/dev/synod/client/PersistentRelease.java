@@ -15,15 +15,14 @@ import org.slf4j.LoggerFactory;
 final class PersistentRelease {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistentRelease.class);
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     private final String what;
     private final Timers timers;
     private final BooleanSupplier mayLast;
     private final Executor executor;
     private final Runnable request;
-    private Duration pause = SHORTEST_PAUSE;
+    private int failures;
 
     /** @param what for the log, such as "the lock ledger" */
     PersistentRelease(String what, ActiveSession active, Executor executor, Runnable request) {
@@ -70,14 +69,14 @@ final class PersistentRelease {
     }
 
     private void again(RuntimeException failure) {
-        if (pause.equals(SHORTEST_PAUSE)) {
+        failures++;
+        if (failures == 1) {
             LOG.warn(
                     "{} is given back, but Synod has not confirmed it; asking again until it ends by itself: {}",
                     what,
                     SessionKeeper.describe(failure));
         }
         var known = CausalContextHolder.current();
-        timers.after(pause, () -> inBackground(known));
-        pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
+        timers.after(PAUSES.after(failures), () -> inBackground(known));
     }
 }

@@ -40,8 +40,7 @@ import org.slf4j.event.Level;
 public class SessionKeeper implements SynodSession, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(2));
 
     private final SynodClient client;
     private final Timers timers;
@@ -124,7 +123,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             isOpening = true;
             var wanted = opened;
             firstAnswer = wanted.handle((session, closed) -> true);
-            executor.execute(() -> open(wanted, FIRST_PAUSE));
+            executor.execute(() -> open(wanted, 1));
         }
     }
 
@@ -240,7 +239,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     }
 
     /** Tries to open the session until it succeeds or the session is no longer wanted. */
-    private void open(CompletableFuture<ActiveSession> wanted, Duration pause) {
+    private void open(CompletableFuture<ActiveSession> wanted, int attempt) {
         if (!isWanted(wanted)) {
             return;
         }
@@ -259,8 +258,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
             lastFailure = describe(e);
             firstAnswer.complete(true);
             LOG.debug("no session yet: {}", lastFailure);
-            var longer = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : pause.multipliedBy(2);
-            timers.after(pause, () -> executor.execute(() -> open(wanted, longer)));
+            timers.after(PAUSES.after(attempt), () -> executor.execute(() -> open(wanted, attempt + 1)));
         }
     }
 
@@ -431,7 +429,7 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         over.end();
         var closer = closerOf(over);
         executor.execute(() -> closer.ask(false));
-        executor.execute(() -> open(wanted, FIRST_PAUSE));
+        executor.execute(() -> open(wanted, 1));
     }
 
     private SessionCloser closerOf(ActiveSession over) {

@@ -81,8 +81,10 @@ final class Endpoint {
     }
 
     private HttpAnswer send(ApiRequest request, Optional<String> context, Runnable connected) {
-        if (!request.isKeepAlive()) { // a keep-alive is not retried, and the session depends on it
-            passBreaker();
+        if (breaker.tryAcquirePermission()) {
+            breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
+        } else if (!request.isKeepAlive()) { // a keep-alive is not retried, and the session depends on it
+            throw new SynodException.Unavailable(address + " did not answer the last requests");
         }
         try {
             var answer = answered(request, context, connected);
@@ -97,11 +99,12 @@ final class Endpoint {
         }
     }
 
-    private void passBreaker() {
-        if (!breaker.tryAcquirePermission()) {
-            throw new SynodException.Unavailable(address + " did not answer the last requests");
-        }
-        breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
+    URI address() {
+        return address;
+    }
+
+    CircuitBreaker.State breakerState() {
+        return breaker.getState();
     }
 
     void refreshAddresses() {

@@ -3,11 +3,15 @@ package dev.synod.client.rest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
+import dev.synod.client.Backoff;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodException;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
+import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +35,7 @@ final class Endpoints {
     private static final long NANOS_BETWEEN_WARNINGS = Duration.ofMinutes(1).toNanos();
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final Backoff PAUSES = new Backoff(SHORTEST_PAUSE, LONGEST_PAUSE);
 
     private static final Retry RETRY = Retry.of(
             "synod",
@@ -68,6 +73,12 @@ final class Endpoints {
     /** Closes all idle connections. */
     void close() {
         connections.close();
+    }
+
+    Map<URI, CircuitBreaker.State> breakerStates() {
+        var states = new LinkedHashMap<URI, CircuitBreaker.State>();
+        endpoints.forEach(endpoint -> states.put(endpoint.address(), endpoint.breakerState()));
+        return states;
     }
 
     synchronized void onFirstPositions(Consumer<FirstPositions> listener) {
@@ -150,8 +161,7 @@ final class Endpoints {
 
     private static long pause(int attempt, Throwable failure) {
         var least = failure instanceof NotSettledException again ? again.pause() : Duration.ZERO;
-        long grown = SHORTEST_PAUSE.toMillis() << Math.min(attempt - 1, 5);
-        return Math.min(Math.max(grown, least.toMillis()), LONGEST_PAUSE.toMillis());
+        return Math.min(Math.max(PAUSES.after(attempt).toMillis(), least.toMillis()), LONGEST_PAUSE.toMillis());
     }
 
     /** One request with all its retries. */

@@ -31,6 +31,14 @@ public record RestSettings(
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException("name at least one coordinator, such as http://localhost:7171");
         }
+        if (endpoints.stream().anyMatch(url -> url.getHost() == null || !isHttp(url))) {
+            // Does not quote the address, which may contain a password.
+            throw new IllegalArgumentException("each endpoint must be an address such as http://localhost:7171");
+        }
+    }
+
+    private static boolean isHttp(URI url) {
+        return "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
     }
 
     /** Defaults: 1 s to connect, 7 s for an answer, 2 s for a keep-alive's answer, 10 s of retries. */

@@ -29,6 +29,8 @@ import dev.synod.api.event.PublishRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.rest.ApiRequest.Method;
+import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -70,6 +72,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public void close() {
         endpoints.close();
+    }
+
+    /** The state of each coordinator's circuit breaker, as of the last request to it. */
+    public Map<URI, CircuitBreaker.State> breakerStates() {
+        return endpoints.breakerStates();
     }
 
     @Override

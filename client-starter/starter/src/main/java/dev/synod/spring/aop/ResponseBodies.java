@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpEntity;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.reactive.function.server.EntityResponse;
 
 /** Finds work in the body of an HTTP response. Spring writes that body after the method's lease has ended. */
@@ -11,6 +12,9 @@ final class ResponseBodies {
 
     /** By name, because the libraries may be absent, and most of these types are not public. */
     private static final String WEB = "org.springframework.web.";
+
+    private static final boolean HAS_WEB =
+            ClassUtils.isPresent("org.springframework.http.HttpEntity", ResponseBodies.class.getClassLoader());
 
     private static final List<String> WITH_ENTITY = List.of(WEB + "reactive.function.server.EntityResponse");
     private static final List<String> WRITTEN_LATER = List.of(
@@ -44,7 +48,7 @@ final class ResponseBodies {
     }
 
     private static boolean hasWork(Object result) {
-        if (result instanceof HttpEntity<?> entity) {
+        if (HAS_WEB && result instanceof HttpEntity<?> entity) {
             return isWork(entity.getBody());
         }
         var type = result.getClass();

@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.client.Backoff;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodSession.State;
 import dev.synod.client.Timers;
@@ -19,8 +20,7 @@ final class MissingSessionLogger {
     private static final String REMEDY =
             ". If no server runs, start one with './synod server', or set synod.client.endpoints";
 
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private final SessionKeeper session;
     private final Timers timers;
@@ -38,7 +38,7 @@ final class MissingSessionLogger {
     /** Starts logging, until the session's state changes. */
     synchronized void begin() {
         begun = timers.nanos();
-        schedule(FIRST);
+        schedule(1);
     }
 
     private synchronized void changed(State state) {
@@ -48,11 +48,11 @@ final class MissingSessionLogger {
         }
     }
 
-    private void schedule(Duration delay) {
-        next = Optional.of(timers.after(delay, () -> say(delay)));
+    private void schedule(int line) {
+        next = Optional.of(timers.after(PAUSES.after(line), () -> say(line)));
     }
 
-    private synchronized void say(Duration after) {
+    private synchronized void say(int line) {
         var state = session.state();
         if (state == State.CONNECTING || state == State.EXPIRED) {
             LOG.info(
@@ -61,7 +61,7 @@ final class MissingSessionLogger {
                     endpoints.get(),
                     session.lastFailure(),
                     state == State.CONNECTING ? REMEDY : "");
-            schedule(after.compareTo(LONGEST.dividedBy(2)) < 0 ? after.multipliedBy(2) : LONGEST);
+            schedule(line + 1);
         }
     }
 }

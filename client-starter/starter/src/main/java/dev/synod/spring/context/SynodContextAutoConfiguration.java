@@ -22,6 +22,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** Configures how applications send each other their causal context. */
@@ -38,19 +39,25 @@ public final class SynodContextAutoConfiguration {
         return new ContextHeader(settings.hosts());
     }
 
-    @Bean
-    RestClientCustomizer synodRestClientCustomizer(ContextHeader header) {
-        return client -> interceptor(header).ifPresent(client::requestInterceptor);
-    }
+    /** For requests of a RestClient or a RestTemplate. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({RestClient.class, RestClientCustomizer.class})
+    static class OfRestClient {
 
-    @Bean
-    RestTemplateCustomizer synodRestTemplateCustomizer(ContextHeader header) {
-        return client -> interceptor(header).ifPresent(client.getInterceptors()::add);
-    }
+        @Bean
+        RestClientCustomizer synodRestClientCustomizer(ContextHeader header) {
+            return client -> interceptor(header).ifPresent(client::requestInterceptor);
+        }
 
-    /** Only if it is needed: with an interceptor, Spring keeps the whole body of each request in memory. */
-    private static Optional<ContextInterceptor> interceptor(ContextHeader header) {
-        return Optional.of(header).filter(ContextHeader::hasHosts).map(ContextInterceptor::new);
+        @Bean
+        RestTemplateCustomizer synodRestTemplateCustomizer(ContextHeader header) {
+            return client -> interceptor(header).ifPresent(client.getInterceptors()::add);
+        }
+
+        /** Only if it is needed: with an interceptor, Spring keeps the whole body of each request in memory. */
+        private static Optional<ContextInterceptor> interceptor(ContextHeader header) {
+            return Optional.of(header).filter(ContextHeader::hasHosts).map(ContextInterceptor::new);
+        }
     }
 
     /** For received servlet requests. */

@@ -2,12 +2,11 @@ package dev.synod.spring.job;
 
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
+import dev.synod.client.Backoff;
 import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -30,6 +29,7 @@ public final class AbandonedRuns {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Backoff PAUSES = new Backoff(PAUSE, POLL);
     private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
 
     /** An older run that is abandoned now probably comes from a restored backup, and was finished long ago. */
@@ -105,6 +105,7 @@ public final class AbandonedRuns {
 
         private void follow() {
             long tried = 0;
+            int attempts = 0;
             var wait = POLL;
             while (!isStopped) {
                 var found = context.runs().get().repeatable(job, tried, wait);
@@ -112,7 +113,8 @@ public final class AbandonedRuns {
                 if (recent.isEmpty()) {
                     wait = POLL;
                 } else {
-                    wait = found.position() == tried ? Collections.min(List.of(wait.multipliedBy(2), POLL)) : PAUSE;
+                    attempts = found.position() == tried ? attempts + 1 : 1;
+                    wait = PAUSES.after(attempts);
                 }
                 // A paused job shows no runs, and its resumption changes none.
                 tried = found.runs().isEmpty() ? 0 : found.position();

@@ -1,5 +1,6 @@
 package dev.synod.spring.job;
 
+import dev.synod.client.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,7 +16,7 @@ final class MissedFiring {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissedFiring.class);
     private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+    private static final Backoff PAUSES = new Backoff(PAUSE, Duration.ofSeconds(8));
 
     private final Job job;
     private final ScheduledRunGuard.Context context;
@@ -41,7 +42,7 @@ final class MissedFiring {
     void note(Instant firing) {
         var before = missed.getAndUpdate(known -> known == null || known.isBefore(firing) ? firing : known);
         if (before == null || before.isBefore(firing)) {
-            attemptAfter(Duration.ZERO, firing, PAUSE);
+            attemptAfter(Duration.ZERO, firing, 0);
         }
     }
 
@@ -55,27 +56,27 @@ final class MissedFiring {
         missed.updateAndGet(known -> known != null && known.isBefore(firing) ? null : known);
     }
 
-    private void attemptAfter(Duration delay, Instant firing, Duration nextPause) {
+    private void attemptAfter(Duration delay, Instant firing, int failures) {
         context.timers().get().after(delay, () -> {
             if (firing.equals(missed.get())) {
-                context.threads().execute(() -> attempt(firing, nextPause));
+                context.threads().execute(() -> attempt(firing, failures));
             }
         });
     }
 
-    private void attempt(Instant firing, Duration pause) {
+    private void attempt(Instant firing, int failures) {
         if (!job.firings().isRecent(firing, context.clock().instant())) {
             settle(firing);
         } else if (context.session().get().session().isEmpty() || !job.mayRun()) {
             // A claim would wait for the session, and a newer firing may be missed in that time.
-            attemptAfter(PAUSE, firing, PAUSE);
+            attemptAfter(PAUSE, firing, 0);
         } else {
             try {
                 job.takeOver(firing);
             } catch (RuntimeException e) {
                 LOG.warn("the missed firing {} could not be made up", firing, e);
             }
-            attemptAfter(pause, firing, pause.compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : pause);
+            attemptAfter(PAUSES.after(failures + 1), firing, failures + 1);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import dev.synod.client.Backoff;
 import java.time.Duration;
 
 /**
@@ -11,12 +12,9 @@ import java.time.Duration;
  */
 record RetryPolicy(Duration delay, Duration longest, int skipAfter) {
 
-    private static final int MOST_DOUBLINGS = 30;
-
     /** The delay after this number of failures in a row, 1 or more. */
     Duration delay(int failures) {
-        var doubled = delay.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLINGS));
-        return doubled.compareTo(longest) > 0 ? longest : doubled;
+        return new Backoff(delay, longest).after(failures);
     }
 
     boolean isEnough(int failures) {

@@ -1,6 +1,7 @@
 package dev.synod.spring.observability;
 
 import dev.synod.client.Elections;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.advisor.SynodAdvisors;
@@ -84,6 +85,11 @@ public final class SynodObservationAutoConfiguration {
         @ConditionalOnMissingBean
         ElectionMetrics synodStandingMeters(SynodSession session, Elections elections, SynodAdvisors advice) {
             return new ElectionMetrics(session, elections, advice.elections());
+        }
+
+        @Bean
+        BreakerMetrics synodBreakerMeters(ObjectProvider<SynodClient> clients) {
+            return new BreakerMetrics(clients);
         }
     }
 }

@@ -46,6 +46,15 @@ class AbsentLibrariesTest {
         assertLeadsAndLocks(CLASS_PATH.with(Set.of()), optional());
     }
 
+    /** Spring Boot chooses the application's HTTP client and its JSON mapper by what is on the class path. */
+    @Test
+    void theStarterBringsNothingOfTheWeb() {
+        assertThat(CLASS_PATH.with(Set.of()))
+                .map(AbsentLibrariesTest::artifact)
+                .contains("spring-boot")
+                .doesNotContain("spring-web", "spring-boot-jackson", "httpclient5", "jetty-client", "reactor-netty");
+    }
+
     private static void assertLeadsAndLocks(List<Path> classPath, Set<String> absent) throws Exception {
         assertThat(classPath).noneMatch(jar -> absent.contains(artifact(jar)));
         assertThat(run(classPath))

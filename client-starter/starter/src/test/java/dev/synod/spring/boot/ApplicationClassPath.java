@@ -66,6 +66,16 @@ final class ApplicationClassPath {
                 .toList();
     }
 
+    /** A library and what it needs, without the classes of its tests. */
+    List<Path> of(String library) {
+        var needed = needed(List.of(library));
+        return jars.entrySet().stream()
+                .filter(jar -> needed.contains(jar.getValue().name()))
+                .map(Map.Entry::getKey)
+                .filter(jar -> !jar.endsWith("test-classes") && !jar.toString().endsWith("-tests.jar"))
+                .toList();
+    }
+
     /** The others than this one, as far as they do not need it themselves. */
     Set<String> optionalWithout(String library) {
         var others = new TreeSet<>(optional());

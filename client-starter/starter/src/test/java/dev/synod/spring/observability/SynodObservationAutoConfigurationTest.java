@@ -143,6 +143,7 @@ class SynodObservationAutoConfigurationTest {
             var late = new SimpleMeterRegistry();
 
             context.getBean(ElectionMetrics.class).bindTo(late);
+            context.getBean(BreakerMetrics.class).bindTo(late);
 
             assertThat(OperatingPageTest.metersOf(late)).isEqualTo(OperatingPageTest.metersOnThePage());
         });

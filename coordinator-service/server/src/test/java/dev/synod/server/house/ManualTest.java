@@ -30,6 +30,7 @@ class ManualTest {
             TEST_KIT + "housekeeping",
             TEST_KIT + "OwnLockProviderTest.java",
             "client-starter/processes/src/test/java/dev/synod/spring/container/SynodContainerIT.java",
+            "client-starter/processes/src/test/java/dev/synod/spring/boot/PlainProgram.java",
             "client-starter/kotlin/src/test",
             "docs/workers");
 

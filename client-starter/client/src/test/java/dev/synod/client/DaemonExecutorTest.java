@@ -1,8 +1,7 @@
-package dev.synod.spring.boot;
+package dev.synod.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.client.MachineTimers;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Does what keeps the session outlast a machine that has no thread to give? */
-class ClientExecutorsTest {
+class DaemonExecutorTest {
 
     /** A renewal that fails once must not be the last. */
     @Test
@@ -26,7 +25,7 @@ class ClientExecutorsTest {
         };
 
         try (var timers = new MachineTimers()) {
-            ClientExecutors.patient(full, timers).execute(begun::countDown);
+            DaemonExecutor.patient(full, timers).execute(begun::countDown);
             begun.await();
         }
 
