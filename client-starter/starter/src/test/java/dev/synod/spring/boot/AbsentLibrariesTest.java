@@ -2,6 +2,7 @@ package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -62,7 +63,9 @@ class AbsentLibrariesTest {
     }
 
     private static String artifact(Path jar) {
-        return jar.getFileName().toString().replaceFirst("-\\d.*", "");
+        return ApplicationClassPath.name(
+                jar.toString().replace(File.separatorChar, '.'),
+                jar.getFileName().toString().replaceFirst("-\\d.*", ""));
     }
 
     private static Object run(List<Path> classPath) throws Exception {

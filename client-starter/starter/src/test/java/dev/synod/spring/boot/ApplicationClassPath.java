@@ -117,15 +117,22 @@ final class ApplicationClassPath {
         }
     }
 
+    /** Jackson 2 and 3 have artifacts of the same names. */
+    static String name(String group, String artifact) {
+        return group.contains("com.fasterxml.jackson.core") ? "fasterxml-" + artifact : artifact;
+    }
+
     private static String dependency(String which) {
         return "/project/dependencies/dependency[" + which + "]/artifactId";
     }
 
     private static Set<String> names(Document pom, String path) throws XPathExpressionException {
-        var found = (NodeList) XPathFactory.newInstance().newXPath().evaluate(path, pom, XPathConstants.NODESET);
+        var xpath = XPathFactory.newInstance().newXPath();
+        var found = (NodeList) xpath.evaluate(path, pom, XPathConstants.NODESET);
         var names = new TreeSet<String>();
         for (int each = 0; each < found.getLength(); each++) {
-            names.add(found.item(each).getTextContent().strip());
+            var group = xpath.evaluate("../groupId", found.item(each));
+            names.add(name(group, found.item(each).getTextContent().strip()));
         }
         return names;
     }
