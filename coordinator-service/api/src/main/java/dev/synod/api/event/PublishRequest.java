@@ -18,4 +18,8 @@ public record PublishRequest(
         Optional<String> type,
         Optional<String> key,
         @Nullable Object data,
-        Optional<List<@Nullable String>> causes) {}
+        Optional<List<@Nullable String>> causes) {
+
+    /** How many lanes a session has, numbered from 0. The cluster remembers the last request of each. */
+    public static final int LANES = 64;
+}
