@@ -304,6 +304,15 @@ public sealed interface Command {
         }
     }
 
+    /** Publishes events unless a request with this id has done so. The events have no idempotency keys. */
+    record PublishOnce(Publish publish, PublishId id) implements Command {
+        public PublishOnce {
+            if (publish.key().isPresent() || !publish.keys().isEmpty()) {
+                throw new IllegalArgumentException("a request with " + id + " must have no other key");
+            }
+        }
+    }
+
     /** Whether a cursor may move back. */
     enum Rewind {
         IGNORED,
@@ -312,7 +321,7 @@ public sealed interface Command {
 
     /**
      * Deletes a topic with its events and cursors, also events that are not archived yet. A new topic of this name
-     * continues above its last sequence.
+     * continues above its last sequence. Cursors whose listeners have named their store go to that sequence instead.
      */
     record DeleteTopic(TopicName topic) implements Command {
 
@@ -356,6 +365,34 @@ public sealed interface Command {
         public PutCursor {
             if (sequence < 0) {
                 throw new IllegalArgumentException("a cursor must be 0 or more, not " + sequence);
+            }
+        }
+    }
+
+    /**
+     * Moves a cursor as {@code put} does, and says more about it.
+     *
+     * @param holds whether the topic keeps the unread events; if empty, as before, and true at first
+     * @param store if empty, as before
+     * @param revision the cursor's revision as its listener knows it, zero for none; empty if an operator asks
+     * @param failure why the listener does not get on
+     */
+    record SetCursor(
+            PutCursor put,
+            Optional<Boolean> holds,
+            Optional<CursorView.Store> store,
+            Optional<Position> revision,
+            Optional<CursorView.Failure> failure)
+            implements Command {
+
+        /** Creates a command that does what {@code put} does. */
+        public SetCursor(PutCursor put) {
+            this(put, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        public SetCursor {
+            if (failure.isPresent() && revision.isEmpty()) {
+                throw new IllegalArgumentException("only a listener reports a failure, with the cursor's revision");
             }
         }
     }
@@ -474,6 +511,7 @@ public sealed interface Command {
             case EnterElection enter -> true;
             case Withdraw withdraw -> true;
             case Publish publish -> true;
+            case PublishOnce once -> true;
             case AcquireMany acquire -> true;
             case ReleaseMany release -> true;
             case ClaimRun claim -> true;
@@ -491,6 +529,7 @@ public sealed interface Command {
             case ExpireHolds expire -> false;
             case TransferLead transfer -> false;
             case PutCursor put -> false;
+            case SetCursor set -> false;
             case ForgetCursor forget -> false;
             case ArchiveReached reached -> false;
             case KeepEvents keep -> false;

@@ -14,6 +14,7 @@ import java.util.Optional;
  * exceptions: {@link LockUnavailable} and {@link LocksUnavailable} can mean that a waiting hold has left the queue,
  * {@link QuotaReached} that a lock with very many holders was taken from some of them, and {@link NameInUse} is stored.
  * A refused {@link Command.AcquireTimed} uses up its name, and any request for a lock ends a hold whose time is over.
+ * A refused publish may have made old keys and events give way.
  */
 public sealed interface Outcome {
 
@@ -155,8 +156,30 @@ public sealed interface Outcome {
      */
     record BacklogFull(String what) implements Outcome {}
 
+    /**
+     * The sequences of a source's batch.
+     *
+     * @param isRepeated whether an earlier command had stored it
+     */
+    record BatchStored(long first, long last, boolean isRepeated) implements Outcome {}
+
+    /** An earlier command has published these events from this sequence on, but they are no longer stored. */
+    record PublishedBefore(long sequence) implements Outcome {}
+
+    /** The last request of the lane or source had this number, but other content. */
+    record NumberReused(long number) implements Outcome {}
+
+    /** The lane or source has had a request with a higher number since. Nothing was published. */
+    record NumberPassed(long number, long last) implements Outcome {}
+
+    /** The topic has used its part of the memory for unread events, because of this cursor. */
+    record TopicFull(CursorView cursor) implements Outcome {}
+
     /** The consumer's cursor after the command. */
-    record CursorStands(long sequence) implements Outcome {}
+    record CursorStands(CursorView cursor) implements Outcome {}
+
+    /** A listener has named a revision of a cursor that does not exist. */
+    record NoSuchCursor() implements Outcome {}
 
     /**
      * The requested cursor is beyond the topic's last event.

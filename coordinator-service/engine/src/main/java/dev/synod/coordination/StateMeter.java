@@ -37,6 +37,9 @@ public final class StateMeter {
     /** Memory is scarce if events cannot get so many percent of their limit. */
     private static final int SCARCE = 50;
 
+    /** Unread events may take one in so many bytes of the limit. */
+    private static final int SHARES_OF_UNREAD = 4;
+
     private final LongSupplier publishers;
     /** Each distinct causal context is stored and counted once. */
     private final Map<CausalContext, Shared> contexts = new LinkedHashMap<>();
@@ -47,6 +50,8 @@ public final class StateMeter {
     private long limit = STANDARD;
     private long used;
     private long spare;
+    private long keys;
+    private long unread;
     private int steps;
     private Rules rules = Rules.LEVEL_11;
 
@@ -59,7 +64,8 @@ public final class StateMeter {
      * The memory that the state takes, in bytes.
      *
      * @param limit beyond this, nothing is added to the state
-     * @param spare the part of {@code used} that old events take, and that they give up for new events
+     * @param spare the part of {@code used} that keeps no new event out: old events and idempotency keys, which give
+     *     way, and unread events within their share
      */
     public record Memory(long used, long limit, long spare) {
 
@@ -75,7 +81,7 @@ public final class StateMeter {
     }
 
     public Memory memory() {
-        return new Memory(used + publishers.getAsLong() + nameBytes(), limit, spare);
+        return new Memory(used + publishers.getAsLong() + nameBytes(), limit, spare + keys + unreadInShare());
     }
 
     /** Returns how many bytes are counted for the names in all stored vectors. */
@@ -110,6 +116,41 @@ public final class StateMeter {
     /** Notes by how many bytes the old events have grown that can make room for new ones; negative if shrunk. */
     public void addSpare(long bytes) {
         spare += bytes;
+    }
+
+    /** Returns how many bytes old events take that can make room for new ones. */
+    public long spareEvents() {
+        return spare;
+    }
+
+    /** Notes that idempotency keys were added that can make room for new events; negative if removed. */
+    public void addKeys(long bytes) {
+        keys += bytes;
+        used += bytes;
+    }
+
+    /** Returns how many bytes those keys take. */
+    public long keys() {
+        return keys;
+    }
+
+    /** Notes by how many bytes the events have grown that cursors hold; negative if shrunk. */
+    public void addUnread(long bytes) {
+        unread += bytes;
+    }
+
+    /** Returns how many bytes the events take that cursors hold. */
+    public long unread() {
+        return unread;
+    }
+
+    /** Returns how many bytes the unread events of all topics may take. */
+    public long shareOfUnread() {
+        return limit / SHARES_OF_UNREAD;
+    }
+
+    private long unreadInShare() {
+        return Math.min(unread, shareOfUnread());
     }
 
     public long limit() {
@@ -217,11 +258,16 @@ public final class StateMeter {
     public Optional<Outcome> refusalOfEvents(long bytes) {
         return refusal(
                 bytes,
-                memory().limitOfEvents(),
+                memory().limitOfEvents() + unreadInShare(),
                 " Events may use only half of the state's limit, and each topic keeps its newest event.");
     }
 
-    /** Returns whether events of this size cannot be added. */
+    /** Returns whether events of this size cannot be added. A stuck listener must not keep other topics' events out. */
+    public boolean lacksRoomForEvents(long bytes) {
+        return isFullForEvents(bytes - unreadInShare());
+    }
+
+    /** Returns whether something should give way to events of this size. */
     public boolean isFullForEvents(long bytes) {
         var memory = memory();
         return memory.used() + bytes > memory.limitOfEvents();

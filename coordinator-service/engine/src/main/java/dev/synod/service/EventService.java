@@ -5,9 +5,12 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
+import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventRelation;
@@ -15,6 +18,7 @@ import dev.synod.api.event.StampRequest;
 import dev.synod.api.event.Topic;
 import dev.synod.api.event.TopicPage;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.TopicView;
@@ -27,6 +31,7 @@ import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.RequestWaiter.Waited;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +89,24 @@ public final class EventService {
                 outcome -> outcome instanceof Outcome.Published(var published) && published.size() <= NodeClient.FEW,
                 outcome -> outcome instanceof Outcome.Published(var published)
                         ? Optional.of(mapper.events(published))
+                        : Optional.empty(),
+                request);
+    }
+
+    /** Publishes the next batch of a source, or recognises the repetition of its last one. */
+    public Deferred<Result<BatchReceipt>> publishBatch(String topic, BatchRequest batch, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("topic", topic, TopicName::new);
+        var publish = parser.parse(batch, fields);
+        fields.check();
+        if (name.orElseThrow().isReserved()) {
+            return Deferred.blocking(() -> forbidden("Only the cluster publishes to " + topic + ".", request));
+        }
+        return node.command(
+                publish.orElseThrow().apply(name.orElseThrow()),
+                Outcome.BatchStored.class::isInstance,
+                outcome -> outcome instanceof Outcome.BatchStored(long first, long last, boolean isRepeated)
+                        ? Optional.of(new BatchReceipt(first, last, isRepeated))
                         : Optional.empty(),
                 request);
     }
@@ -215,29 +238,14 @@ public final class EventService {
         var fields = new RequestValidation();
         var topic = fields.read("topic", cursor.topic(), TopicName::new);
         var consumer = fields.readNew("consumer", cursor.consumer(), ConsumerName::new);
-        long sequence = body.sequence().orElse(0L);
-        if (body.sequence().isEmpty()) {
-            fields.reject("sequence", "is required");
-        } else if (sequence < 0) {
-            fields.reject("sequence", "must be 0 or more");
-        }
-        var mayRewind = rewind.flatMap(text -> fields.read("rewind", text, EventService::rewind))
-                .orElse(Command.Rewind.IGNORED);
+        var move = CursorBodies.parse(body, rewind, fields);
         fields.check();
         return node.command(
-                new Command.PutCursor(topic.orElseThrow(), consumer.orElseThrow(), sequence, mayRewind),
-                outcome -> outcome instanceof Outcome.CursorStands(long stands)
-                        ? Optional.of(new Cursor(cursor.topic(), cursor.consumer(), stands))
+                move.to(topic.orElseThrow(), consumer.orElseThrow()),
+                outcome -> outcome instanceof Outcome.CursorStands(var stands)
+                        ? Optional.of(CursorBodies.cursor(stands))
                         : Optional.empty(),
                 request);
-    }
-
-    private static Command.Rewind rewind(String text) {
-        return switch (text) {
-            case "true" -> Command.Rewind.ALLOWED;
-            case "false" -> Command.Rewind.IGNORED;
-            default -> throw new IllegalArgumentException("must be true or false");
-        };
     }
 
     public Result<Cursor> cursor(CursorName cursor, RequestContext request) {
@@ -247,10 +255,9 @@ public final class EventService {
         var found = node.show(
                 fields,
                 request,
-                state -> state.cursors().find(topic.orElseThrow(), consumer.orElseThrow()),
-                kept -> kept.map(sequence -> new Cursor(cursor.topic(), cursor.consumer(), sequence)));
-        return Result.found(
-                found, Problems.of(ProblemType.NO_SUCH_CONSUMER, "That consumer has no cursor in this topic."));
+                state -> state.cursor(topic.orElseThrow(), consumer.orElseThrow()),
+                kept -> kept.map(CursorBodies::cursor));
+        return Result.found(found, Problems.noSuchCursor());
     }
 
     /** Lists all cursors of a topic, by the names of their consumers. There are at most 1,000. */
@@ -260,10 +267,31 @@ public final class EventService {
         return node.show(
                 fields,
                 request,
-                state -> state.cursors().consumers(name.orElseThrow()),
-                found -> new CursorList(found.entrySet().stream()
-                        .map(cursor -> new Cursor(topic, cursor.getKey(), cursor.getValue()))
-                        .toList()));
+                state -> state.cursors(name.orElseThrow()),
+                found -> new CursorList(found.stream().map(CursorBodies::cursor).toList()));
+    }
+
+    /** Lists the cursors of all topics. A page ends with a whole topic, so it can have more than its limit. */
+    public Result<CursorPage> allCursors(PageRequest listing, RequestContext request) {
+        var fields = new RequestValidation();
+        var page = listing.read(fields);
+        return node.show(
+                fields,
+                request,
+                state -> page.read(
+                        (prefix, after, limit) -> cursors(state, prefix, after, limit),
+                        cursor -> cursor.topic().text()),
+                listed -> new CursorPage(listed.map(CursorBodies::cursor), listed.next()));
+    }
+
+    private static List<CursorView> cursors(CoordinationState state, String prefix, String after, int limit) {
+        var found = new ArrayList<CursorView>();
+        for (TopicName topic : state.cursors().topics(prefix, after, limit)) {
+            if (found.size() < limit) {
+                found.addAll(state.cursors(topic));
+            }
+        }
+        return found;
     }
 
     public Result<Result.Done> forgetCursor(CursorName cursor, RequestContext request) {

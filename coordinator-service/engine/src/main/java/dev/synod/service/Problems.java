@@ -4,6 +4,7 @@ import dev.synod.api.DurationText;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
@@ -13,6 +14,7 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.service.explanation.CursorProblems;
 import dev.synod.service.explanation.NameProblems;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Creates the problems of the API. Each says what is wrong and what the client can do next. */
 public final class Problems {
@@ -59,6 +62,11 @@ public final class Problems {
                     ProblemType.KEY_FORGOTTEN,
                     "The Idempotency-Key " + key + " is too old: its first result is no longer stored. Nothing was "
                             + "published now. Look in the topic whether the events are there.");
+            case Outcome.PublishedBefore(long sequence) -> publishedBefore(sequence);
+            case Outcome.NumberReused(long number) -> numberReused(number);
+            case Outcome.NumberPassed(long number, long last) -> numberPassed(number, last);
+            case Outcome.TopicFull(var cursor) -> topicFull(cursor);
+            case Outcome.NoSuchCursor none -> noSuchCursor();
             case Outcome.BacklogFull(var what) -> of(ProblemType.OVERLOADED, what);
             case Outcome.BeyondLast(long last) ->
                     invalid("sequence", "must be at most " + last + ", the sequence of the topic's last event");
@@ -72,6 +80,7 @@ public final class Problems {
             case Outcome.ManyWaits success -> throw noProblem(success);
             case Outcome.RunFound success -> throw noProblem(success);
             case Outcome.Published success -> throw noProblem(success);
+            case Outcome.BatchStored success -> throw noProblem(success);
             case Outcome.CursorStands success -> throw noProblem(success);
         };
     }
@@ -220,6 +229,41 @@ public final class Problems {
 
     static Problem noSuchEvent(String event) {
         return of(ProblemType.NO_SUCH_EVENT, "There is no event " + event + ", or it is no longer stored.");
+    }
+
+    private static Problem publishedBefore(long sequence) {
+        return Problem.of(
+                ProblemType.KEY_FORGOTTEN,
+                "An earlier request has published these events, from sequence " + sequence + " on. They are no longer"
+                        + " stored, so this answer cannot show them. Do not publish them again.",
+                Map.of("sequence", sequence));
+    }
+
+    private static Problem numberReused(long number) {
+        return of(
+                ProblemType.IDEMPOTENCY_KEY_REUSED,
+                "The number " + number + " was used for other events, or with another mark. Nothing was published"
+                        + " now. Use a higher number. If the source's database was restored or copied, use another"
+                        + " source.");
+    }
+
+    private static Problem numberPassed(long number, long last) {
+        return Problem.of(
+                ProblemType.KEY_FORGOTTEN,
+                "The number " + number + " is too old: a request with the number " + last + " has followed it. Nothing"
+                        + " was published now.",
+                Map.of("lastNumber", last));
+    }
+
+    private static Problem topicFull(CursorView cursor) {
+        return Problem.of(
+                ProblemType.TOO_MANY_REQUESTS,
+                CursorProblems.describeFull(cursor) + " Try again later. " + CursorProblems.remedy(cursor),
+                new TreeMap<>(Map.of("topic", cursor.topic().text(), "consumer", cursor.consumer().text())));
+    }
+
+    static Problem noSuchCursor() {
+        return of(ProblemType.NO_SUCH_CONSUMER, "That consumer has no cursor in this topic.");
     }
 
     static Problem trimmed(long first) {

@@ -44,11 +44,12 @@ import dev.synod.coordination.Command.Overlap;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.PauseJob;
 import dev.synod.coordination.Command.Publish;
+import dev.synod.coordination.Command.PublishOnce;
 import dev.synod.coordination.Command.PutCursor;
 import dev.synod.coordination.Command.Release;
 import dev.synod.coordination.Command.ReleaseMany;
 import dev.synod.coordination.Command.ResumeJob;
-import dev.synod.coordination.Command.Rewind;
+import dev.synod.coordination.Command.SetCursor;
 import dev.synod.coordination.Command.SetMemoryLimit;
 import dev.synod.coordination.Command.ShortenHold;
 import dev.synod.coordination.Command.TransferLead;
@@ -56,13 +57,9 @@ import dev.synod.coordination.Command.UseNames;
 import dev.synod.coordination.Command.WithContext;
 import dev.synod.coordination.Command.WithSession;
 import dev.synod.coordination.Command.Withdraw;
-import dev.synod.coordination.EventContent;
-import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.ProcessName;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -116,6 +113,8 @@ public final class CommandCodec {
     private static final int EXPIRE_HOLDS = 35;
     private static final int USE_NAMES = 40;
     private static final int ABANDON_RUN = 50;
+    private static final int PUBLISH_ONCE = 60;
+    private static final int SET_CURSOR = 61;
 
     private static final int IN_SESSION = 1;
     private static final int OWN_SESSION = 2;
@@ -154,10 +153,10 @@ public final class CommandCodec {
                 out.tag(ABANDON_RUN).text(job.text()).instant(firing).number(token.number());
             case FinishRun finish -> write(finish, out);
             case UseNames use -> NameUseCodec.write(use, out.tag(USE_NAMES));
-            case Publish publish -> write(publish, out);
-            case PutCursor(var topic, var consumer, var sequence, var rewind) ->
-                out.tag(PUT_CURSOR).text(topic.text()).text(consumer.text()).number(sequence)
-                        .tag(rewind == Rewind.ALLOWED ? 1 : 0);
+            case Publish publish -> EventCommandCodec.write(publish, out.tag(PUBLISH));
+            case PublishOnce once -> EventCommandCodec.write(once, out.tag(PUBLISH_ONCE));
+            case PutCursor put -> EventCommandCodec.write(put, out.tag(PUT_CURSOR));
+            case SetCursor set -> EventCommandCodec.write(set, out.tag(SET_CURSOR));
             case ForgetCursor(var topic, var consumer) ->
                 out.tag(FORGET_CURSOR).text(topic.text()).text(consumer.text());
             case ArchiveReached(var through) ->
@@ -235,8 +234,10 @@ public final class CommandCodec {
                         verdict(in),
                         in.optional(Reader::text));
             case USE_NAMES -> new UseNames(session(in), NameUseCodec.readAll(in));
-            case PUBLISH -> publish(in);
-            case PUT_CURSOR -> new PutCursor(topic(in), consumer(in), in.number(), rewind(in));
+            case PUBLISH -> EventCommandCodec.publish(in);
+            case PUBLISH_ONCE -> EventCommandCodec.publishOnce(in);
+            case PUT_CURSOR -> EventCommandCodec.putCursor(in);
+            case SET_CURSOR -> EventCommandCodec.setCursor(in);
             case FORGET_CURSOR -> new ForgetCursor(topic(in), consumer(in));
             case ARCHIVE_REACHED -> new ArchiveReached(in.optional(Parts::position));
             case KEEP_EVENTS -> new KeepEvents(in.count(), in.number());
@@ -267,15 +268,6 @@ public final class CommandCodec {
             throw Reader.malformed("a command of kind " + kind + " within one of kind " + outer);
         }
         return command(kind, in);
-    }
-
-    private static Rewind rewind(Reader in) {
-        int kind = in.tag();
-        return switch (kind) {
-            case 0 -> Rewind.IGNORED;
-            case 1 -> Rewind.ALLOWED;
-            default -> throw Reader.malformed("rewind must be 0 or 1, not " + kind);
-        };
     }
 
     private static void writeTimed(OfTimedHold command, Writer out) {
@@ -317,40 +309,6 @@ public final class CommandCodec {
         out.tag(FINISH_RUN).text(finish.job().text()).instant(finish.firing()).number(finish.token().number());
         Parts.write(finish.verdict(), out);
         out.optional(finish.detail(), Writer::text);
-    }
-
-    private static void write(Publish publish, Writer out) {
-        Parts.write(publish.session(), out.tag(PUBLISH));
-        out.text(publish.topic().text()).optional(publish.key(), Writer::text).number(publish.keys().size());
-        publish.keys().forEach(out::text);
-        out.number(publish.drafts().size());
-        for (EventDraft draft : publish.drafts()) {
-            out.text(draft.type()).optional(draft.key(), Writer::text).block(draft.data().bytes());
-            Parts.writeEvents(draft.causes(), out);
-        }
-    }
-
-    private static List<String> keys(Reader in) {
-        int count = in.count();
-        var keys = new ArrayList<String>();
-        for (int i = 0; i < count; i++) {
-            keys.add(in.text());
-        }
-        return keys;
-    }
-
-    private static Publish publish(Reader in) {
-        var session = session(in);
-        var topic = topic(in);
-        var key = in.optional(Reader::text);
-        List<String> keys = keys(in);
-        int count = in.count();
-        var drafts = new ArrayList<EventDraft>();
-        for (int i = 0; i < count; i++) {
-            drafts.add(new EventDraft(
-                    in.text(), in.optional(Reader::text), new EventContent.Json(in.block()), Parts.events(in)));
-        }
-        return new Publish(session, topic, drafts, key, keys);
     }
 
     private static Writer write(OpenSession open, Writer out) {

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 
 /** Stores the cursors of consumers: up to which event each has read a topic. */
 public final class CursorTable {
@@ -66,6 +67,11 @@ public final class CursorTable {
 
     public Iterable<Cursor> all() {
         return () -> sequences.keySet().stream().map(Key::cursor).iterator();
+    }
+
+    /** Visits each cursor with its sequence, in the order of names. */
+    public void forEach(ObjLongConsumer<Cursor> visit) {
+        sequences.forEach((key, sequence) -> visit.accept(key.cursor(), sequence));
     }
 
     private SortedMap<Key, Long> of(TopicName topic) {

@@ -353,7 +353,8 @@ public final class ProcessTable {
         return floor;
     }
 
-    long highest() {
+    /** Returns the largest Lamport time so far. */
+    public long highest() {
         return highest;
     }
 

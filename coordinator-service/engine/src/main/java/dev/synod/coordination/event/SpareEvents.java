@@ -10,12 +10,12 @@ import java.util.TreeMap;
 
 /**
  * Finds the events that can make room for new ones: those of clients' topics, except the newest of each topic and those
- * that an archive needs. If the memory for events is full, this is done for each new event. So it must not visit all
- * topics.
+ * that an archive or a cursor needs. If the memory for events is full, this is done for each new event. So it must not
+ * visit all topics.
  */
 final class SpareEvents {
 
-    /** The topics with more than one event, by the position of their oldest. One decree publishes to one topic only. */
+    /** The topics that could give up their oldest event, by its position. One decree publishes to one topic only. */
     private final NavigableMap<Position, TopicEntry> byOldest = new TreeMap<>();
 
     private final StateMeter meter;
@@ -36,7 +36,7 @@ final class SpareEvents {
         topic.add(event);
         meter.addSpare(topic.spareBytes(hasArchive) - before);
         if (topic.events().size() == 2) {
-            byOldest.put(oldestOf(topic), topic);
+            index(topic);
         }
     }
 
@@ -51,10 +51,23 @@ final class SpareEvents {
         StampedEvent oldest = topic.takeFirst();
         meter.addSpare(topic.spareBytes(hasArchive) - before);
         byOldest.remove(oldest.position(), topic);
-        if (topic.events().size() > 1) {
+        index(topic);
+        return oldest;
+    }
+
+    /** Sets what the cursors of a client's topic hold. */
+    void hold(TopicEntry topic, Optional<UnreadEvents.Hold> hold, boolean hasArchive) {
+        long before = topic.spareBytes(hasArchive);
+        topic.hold(hold);
+        meter.addSpare(topic.spareBytes(hasArchive) - before);
+        byOldest.remove(oldestOf(topic), topic);
+        index(topic);
+    }
+
+    private void index(TopicEntry topic) {
+        if (topic.events().size() > 1 && !topic.isOldestHeld()) {
             byOldest.put(oldestOf(topic), topic);
         }
-        return oldest;
     }
 
     private static Position oldestOf(TopicEntry topic) {
@@ -85,7 +98,7 @@ final class SpareEvents {
 
     /** Returns about how many bytes can be freed. */
     long bytes() {
-        return meter.memory().spare();
+        return meter.spareEvents();
     }
 
     /** Returns the topic with the oldest event that can be removed; empty if there is none. */

@@ -9,6 +9,7 @@ import dev.synod.coordination.name.TopicName;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ final class TopicEntry {
 
     /** How many of the oldest events are archived. */
     private int archived;
+
+    /** What the cursors hold; empty if none holds anything. */
+    private Optional<UnreadEvents.Hold> hold = Optional.empty();
 
     TopicEntry(TopicName name, long last, StateMeter meter) {
         this.name = name;
@@ -125,18 +129,52 @@ final class TopicEntry {
         return events.bytesFrom(archived);
     }
 
-    /** Returns about how many bytes can be freed: the newest event stays, and so do those that an archive needs. */
+    void hold(Optional<UnreadEvents.Hold> ofCursors) {
+        hold = ofCursors;
+    }
+
+    /** Returns the index of the first event that a cursor holds; the number of events if there is none. */
+    private int firstHeld() {
+        return hold.isPresent() ? indexAfter(hold.get().after()) : events.size();
+    }
+
+    /** Returns whether a cursor holds the oldest event. */
+    boolean isOldestHeld() {
+        return firstHeld() == 0;
+    }
+
+    /** Returns about how many bytes of events the cursors hold. */
+    long heldBytes() {
+        return events.bytesFrom(firstHeld());
+    }
+
+    /** Returns how many of {@link #heldBytes} use the topic's part of the memory for unread events. */
+    long countedBytes() {
+        return hold.isPresent() ? bytesAfter(hold.get().countedAfter()) : 0;
+    }
+
+    /** Returns about how many bytes the stored events after a sequence take. */
+    long bytesAfter(long sequence) {
+        return events.bytesFrom(indexAfter(sequence));
+    }
+
+    /** Returns about how many bytes can be freed. The newest event stays, and those that archive or cursors need. */
     long spareBytes(boolean hasArchive) {
-        int older = Math.max(0, events.size() - 1);
+        int older = Math.min(firstHeld(), Math.max(0, events.size() - 1));
         int first = hasArchive ? Math.min(archived, older) : older;
         return events.bytesFrom(0) - events.bytesFrom(first);
     }
 
     /** Returns at most {@code limit} events after the sequence {@code after}. */
     List<StampedEvent> after(long after, int limit) {
-        long first = last - events.size() + 1;
-        int from = (int) Math.min(events.size(), Math.max(0, Math.max(after, deletedThrough) + 1 - first));
+        int from = indexAfter(after);
         return List.copyOf(events.subList(from, (int) Math.min(events.size(), (long) from + limit)));
+    }
+
+    /** Returns the index of the first event after a sequence that is not deleted. */
+    private int indexAfter(long sequence) {
+        long before = last - events.size();
+        return (int) Math.min(events.size(), Math.max(0, Math.max(sequence, deletedThrough) - before));
     }
 
     TopicView seen() {

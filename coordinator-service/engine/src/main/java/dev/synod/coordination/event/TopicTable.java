@@ -3,10 +3,12 @@ package dev.synod.coordination.event;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.Relation;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.TopicView;
 import dev.synod.coordination.codec.Parts;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
 
 /**
  * Stores the topics with their newest events. The window limits how many events and bytes each topic keeps; the newest
- * event is always kept.
+ * event is always kept, and so are those that a cursor holds: see {@link UnreadEvents}.
  *
  * <p>If there is an archive, events that are not archived yet are kept longer, up to a limit for all topics together.
  * Beyond the limit, sessions cannot publish. The cluster's own topics cannot wait: they are then trimmed to their
@@ -55,6 +57,7 @@ public final class TopicTable {
 
     private final SilentTopics silent = new SilentTopics();
     private final SpareEvents spare;
+    private final UnreadEvents unread;
     private final Creators creators;
 
     /** The last sequences of deleted topics. */
@@ -74,6 +77,7 @@ public final class TopicTable {
         this.processes = processes;
         this.meter = meter;
         spare = new SpareEvents(meter);
+        unread = new UnreadEvents(meter);
         this.former = former;
         creators = new Creators(meter);
         window = new Window(bounds.windowEvents(), bounds.windowBytes());
@@ -163,6 +167,7 @@ public final class TopicTable {
         TopicEntry entry = topics.get(topic.text());
         if (entry == null) {
             entry = new TopicEntry(topic, former.take(topic.text()).orElse(0L), meter);
+            entry.hold(unread.of(topic));
             topics.put(topic.text(), entry);
             meter.grow(TopicEntry.size(topic));
         }
@@ -170,7 +175,9 @@ public final class TopicTable {
     }
 
     private void add(StampedEvent event, TopicEntry entry) {
+        unread.subtract(entry);
         spare.add(event, entry, archived.isPresent());
+        unread.add(entry);
         silent.published(entry);
         long bytes = entry.events().bytesFrom(entry.events().size() - 1);
         meter.grow(bytes);
@@ -179,6 +186,22 @@ public final class TopicTable {
         mayTrim++;
         meter.work(1);
         trim(entry);
+    }
+
+    /** Sets which events the cursors of a topic hold; empty if none. It trims nothing. */
+    public void hold(TopicName topic, Optional<UnreadEvents.Hold> hold) {
+        unread.put(topic, hold);
+        TopicEntry entry = topics.get(topic.text());
+        if (entry != null && !topic.isReserved()) {
+            unread.subtract(entry);
+            spare.hold(entry, hold, archived.isPresent());
+            unread.add(entry);
+        }
+    }
+
+    /** Trims the events of a topic that only its cursors have kept, as far as one decree may. */
+    public void trim(TopicName topic) {
+        Optional.ofNullable(topics.get(topic.text())).ifPresent(this::trim);
     }
 
     /** Ends a decree: trims what earlier decrees have left, as far as one decree may. */
@@ -217,6 +240,7 @@ public final class TopicTable {
 
     /** Removes the oldest event, and returns how many bytes that frees. */
     private long takeFirst(TopicEntry entry) {
+        StateInvariant.UNREAD_KEPT.check(!entry.isOldestHeld(), entry::toString);
         long before = entry.bytes();
         StampedEvent oldest = spare.takeFirst(entry, archived.isPresent());
         long bytes = before - entry.bytes();
@@ -226,9 +250,21 @@ public final class TopicTable {
     }
 
     private boolean mayTrim(TopicEntry entry) {
+        if (entry.isOldestHeld()) {
+            return false;
+        }
         boolean isHeldBack = archived.isPresent() && entry.awaitsArchive();
         return !isHeldBack || (entry.name().isReserved() && (unarchivedBytes > bounds.unarchivedBytes()
                 || entry.isOverUnarchivedShare()));
+    }
+
+    /**
+     * Returns about how many bytes new events take, and their topic if that is new.
+     *
+     * @param components how many processes the publisher knows
+     */
+    public long growth(TopicName topic, List<EventDraft> drafts, int components) {
+        return EventSize.of(drafts, components + 1) + (topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic));
     }
 
     /**
@@ -236,22 +272,16 @@ public final class TopicTable {
      * topics make room, or else the topic's own: the window is no right to memory. After other things have
      * grown, one decree may not trim all that is too much. It then accepts events that take no more than it freed.
      *
-     * @param components how many processes the publisher knows
+     * @param before how many bytes the state took before the decree began to make room
      */
-    public Optional<Outcome> makeRoom(TopicName topic, List<EventDraft> drafts, int components) {
-        long bytes = EventSize.of(drafts, components + 1);
-        bytes += topics.containsKey(topic.text()) ? 0 : TopicEntry.size(topic);
-        if (!meter.isFullForEvents(bytes)) {
-            return Optional.empty();
-        }
-        long before = meter.memory().used();
+    public Optional<Outcome> makeRoom(TopicName topic, long bytes, long before) {
         mayTrim += (int) Math.min(TRIMMED_FOR_ROOM, bytes / EventSize.FRAME);
         trimOldest(bytes);
         TopicEntry entry = topics.get(topic.text());
-        if (entry != null && meter.isFullForEvents(bytes)) {
-            long unarchived = archived.isPresent() ? entry.unarchivedBytes() : 0;
-            boolean canHelp = !meter.isFullForEvents(bytes - entry.bytes() + unarchived);
-            while (canHelp && meter.isFullForEvents(bytes) && mayTrim > 0) {
+        if (entry != null && meter.lacksRoomForEvents(bytes)) {
+            long needed = Math.max(entry.heldBytes(), archived.isPresent() ? entry.unarchivedBytes() : 0);
+            boolean canHelp = !meter.lacksRoomForEvents(bytes - entry.bytes() + needed);
+            while (canHelp && meter.lacksRoomForEvents(bytes) && mayTrim > 0) {
                 mayTrim--;
                 meter.work(1);
                 takeFirst(entry);
@@ -264,7 +294,7 @@ public final class TopicTable {
     /** Removes the oldest events if that can make room, as far as one decree may. Each topic keeps its newest one. */
     private void trimOldest(long bytes) {
         boolean hasArchive = archived.isPresent();
-        if (meter.isFullForEvents(bytes - spare.bytes() - meter.nameBytes() - processes.bytesOfEnded())) {
+        if (meter.lacksRoomForEvents(bytes - spare.bytes() - meter.nameBytes() - processes.bytesOfEnded())) {
             return; // other things take the memory, even if the old events keep all the names and ended publishers
         }
         int looks = mayTrim;
@@ -329,6 +359,29 @@ public final class TopicTable {
         }
         long last = former.of(name.text()).orElse(0L);
         return new TopicView(name, 0, last + 1, last);
+    }
+
+    /** Returns whether a topic has used its part of the memory for unread events. */
+    public boolean hasUsedPart(TopicName topic) {
+        TopicEntry entry = topics.get(topic.text());
+        return entry != null && entry.countedBytes() >= unread.part(entry.countedBytes());
+    }
+
+    /** Returns the events after a cursor at this sequence, which holds what {@code hold} says. */
+    public CursorView.Unread unread(TopicName topic, long sequence, Optional<UnreadEvents.Hold> hold) {
+        TopicView seen = seen(topic);
+        var entry = Optional.ofNullable(topics.get(topic.text()));
+        return new CursorView.Unread(
+                Math.max(0, seen.last() - sequence),
+                Math.max(0, seen.first() - 1 - sequence),
+                events(topic, sequence, 1).stream().findFirst().map(StampedEvent::publishedAt),
+                entry.flatMap(its -> hold.map(held -> its.bytesAfter(held.countedAfter()))).orElse(0L),
+                unread.part(entry.map(TopicEntry::countedBytes).orElse(0L)));
+    }
+
+    /** Returns the sums of all topics' unread events. */
+    public UnreadEvents unread() {
+        return unread;
     }
 
     /** Returns the first {@code limit} topics whose names begin with {@code prefix} and come after {@code after}. */

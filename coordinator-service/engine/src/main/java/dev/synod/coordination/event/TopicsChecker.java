@@ -43,6 +43,7 @@ public record TopicsChecker(TopicTable topics, Predicate<String> isOpen) {
                 topics.spare().isRight(topics.all(), topics.archived().isPresent()),
                 "the events that can make room are known",
                 () -> topics.spare().bytes() + " bytes");
+        check(topics.unread().isRight(topics.all()), "the unread events are known", topics.unread()::counted);
         check(inTopics == ofProcesses, "the events of topics and of processes are the same", () -> "");
     }
 

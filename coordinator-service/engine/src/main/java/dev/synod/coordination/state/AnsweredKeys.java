@@ -1,18 +1,21 @@
 package dev.synod.coordination.state;
 
 import dev.synod.coordination.Counting;
+import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.TopicName;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Stores the newest idempotency keys of a session with their results, and forgets the oldest first.
+ * Stores the newest idempotency keys of a session with their results, and forgets the oldest first. From feature level
+ * 12 on, new keys are stored in {@link PublishKeys}.
  *
  * <p>Of keys that are whole numbers, it also stores the largest forgotten one. A key that is not larger may have been
  * used, so it is never accepted again. A client that counts its keys up is therefore safe, even if its retry comes very
@@ -57,7 +60,35 @@ final class AnsweredKeys {
      * @param first the sequence of the first published event; the others of the command follow it
      * @param print a hash of the events in the request
      */
-    record Answered(TopicName topic, long first, int count, long print) {}
+    record Answered(TopicName topic, long first, int count, long print) {
+
+        static Answered of(List<StampedEvent> published, long print) {
+            StampedEvent first = published.getFirst();
+            return new Answered(first.topic(), first.sequence(), published.size(), print);
+        }
+
+        /** Returns whether it is the result of a request with these events. */
+        boolean isOf(TopicName asked, long printOfEvents) {
+            return topic.equals(asked) && print == printOfEvents;
+        }
+
+        /** Returns the sequence of the last published event. */
+        long last() {
+            return first + count - 1;
+        }
+
+        Writer write(Writer out) {
+            return out.text(topic.text()).number(first).number(count).bits(print);
+        }
+
+        static Answered read(Reader in) {
+            return new Answered(Parts.topic(in), in.number(), in.count(), in.bits());
+        }
+    }
+
+    boolean isEmpty() {
+        return answers.isEmpty();
+    }
 
     Optional<Answered> find(String key) {
         return Optional.ofNullable(answers.get(key));
@@ -72,10 +103,22 @@ final class AnsweredKeys {
     void remember(String key, Answered answered) {
         put(key, answered);
         if (answers.size() > remembered) {
-            String oldest = answers.keySet().iterator().next();
-            meter.shrink(size(oldest, Objects.requireNonNull(answers.remove(oldest))));
-            largestForgotten = Math.max(largestForgotten, number(oldest));
+            forgetOldest();
         }
+    }
+
+    void forgetOldest() {
+        String oldest = answers.keySet().iterator().next();
+        meter.shrink(size(oldest, Objects.requireNonNull(answers.remove(oldest))));
+        forgotten(oldest);
+        if (answers.isEmpty()) {
+            answers = Map.of(); // the meter counts keys, not the places that they once had
+        }
+    }
+
+    /** Notes that a key of the session is forgotten, here or in {@link PublishKeys}. */
+    void forgotten(String key) {
+        largestForgotten = Math.max(largestForgotten, number(key));
     }
 
     private void put(String key, Answered answered) {
@@ -101,8 +144,7 @@ final class AnsweredKeys {
 
     void write(Writer out) {
         out.number(largestForgotten).number(answers.size());
-        answers.forEach((key, answered) -> out.text(key).text(answered.topic().text()).number(answered.first())
-                .number(answered.count()).bits(answered.print()));
+        answers.forEach((key, answered) -> answered.write(out.text(key)));
     }
 
     /** Reads the keys of a session into an empty instance. */
@@ -114,7 +156,7 @@ final class AnsweredKeys {
         }
         for (int i = 0; i < count; i++) {
             String key = in.text();
-            var answered = new Answered(Parts.topic(in), in.number(), in.count(), in.bits());
+            var answered = Answered.read(in);
             if (answers.containsKey(key)) {
                 throw Reader.malformed("the key " + key + " twice in one session");
             }

@@ -4,6 +4,8 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.CursorLags;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
@@ -27,6 +29,7 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.event.CursorTable;
 import dev.synod.coordination.event.ProcessTable;
 import dev.synod.coordination.event.TopicTable;
+import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.HoldName;
@@ -34,6 +37,7 @@ import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.invariant.InvariantViolation;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -43,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The replicated state. It applies commands in the order of their slots, with the same outcomes on every node.
@@ -86,12 +91,13 @@ public final class CoordinationState {
         elections = new ElectionTable(quotas, sessions);
         atOnce = new MultiLocks(quotas, sessions, locks);
         runs = new RunTable(quotas, sessions);
-        publishing = new EventPublisher(quotas.events(), sessions, processes);
+        publishing = new EventPublisher(quotas.events(), sessions, processes, List.of(locks.left(), elections.left()));
         views = new SessionViews(locks);
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
         names = new NameTable(sessions);
-        sections = List.of(names, sessions.beginning(), locks.timed());
+        sections = Stream.concat(Stream.of(names, sessions.beginning(), locks.timed()), publishing.sections().stream())
+                .toList();
         codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
     }
 
@@ -189,11 +195,13 @@ public final class CoordinationState {
                 yield () -> outcome;
             }
             case Command.Publish publish -> publishing.publish(publish, transition);
-            case Command.PutCursor put -> publishing.putCursor(put);
+            case Command.PublishOnce once -> publishing.publish(once, transition);
+            case Command.PutCursor put -> publishing.setCursor(new Command.SetCursor(put), transition);
+            case Command.SetCursor set -> publishing.setCursor(set, transition);
             case Command.ForgetCursor forget -> publishing.forgetCursor(forget);
             case Command.ArchiveReached reached -> publishing.archiveReached(reached, transition);
             case Command.KeepEvents keep -> publishing.keepEvents(keep);
-            case Command.DeleteTopic delete -> publishing.delete(delete);
+            case Command.DeleteTopic delete -> publishing.delete(delete, transition);
             case Command.SetMemoryLimit(long bytes) -> {
                 sessions.meter().limit(bytes);
                 yield Outcome.Done::new;
@@ -252,6 +260,7 @@ public final class CoordinationState {
             elections.sessionEnded(session, transition);
             runs.sessionEnded(session, transition);
             names.sessionEnded(session.id());
+            publishing.sessionEnded(session.id());
         });
         grants.settle(transition);
         elections.settle(transition);
@@ -418,7 +427,21 @@ public final class CoordinationState {
 
     /** Returns the cursors of consumers. Callers must only read them. */
     public CursorTable cursors() {
-        return publishing.cursors();
+        return publishing.cursors().table();
+    }
+
+    /** Returns the cursors of a topic, by name. */
+    public List<CursorView> cursors(TopicName topic) {
+        return publishing.cursors().seen(topic);
+    }
+
+    public Optional<CursorView> cursor(TopicName topic, ConsumerName consumer) {
+        return publishing.cursors().seen(new CursorTable.Cursor(topic, consumer));
+    }
+
+    /** Returns the cursors that have unread events or fail, and how much memory all unread events take. */
+    public CursorLags lags(int limit) {
+        return publishing.cursors().lags(limit);
     }
 
     /** Returns the caller that opened a session; empty if its instance knew no callers, or if it is not open. */

@@ -29,7 +29,7 @@ record MemoryChecker(
     long sum() {
         long sum = ofSessions() + ofLocks() + ofElections() + ofRuns() + ofContexts() + publishing.topics().bytes();
         sum += sections.stream().mapToLong(StateSection::bytes).sum();
-        for (var cursor : publishing.cursors().all()) {
+        for (var cursor : publishing.cursors().table().all()) {
             sum += cursor.size();
         }
         return sum + sessions.meter().nameBytes() + publishing.topics().creators().bytes();

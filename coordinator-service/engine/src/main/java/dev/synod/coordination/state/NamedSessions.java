@@ -18,6 +18,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         return switch (command) {
             case Command.CloseSession(SessionId session) -> sessions.find(session);
             case Command.Publish publish -> sessions.find(publish.session());
+            case Command.PublishOnce once -> sessions.find(once.publish().session());
             case Command.Acquire(var lock, var hold, var owner, var mode, var delay, var waiting, var attempt) ->
                 named(owner, heldBy(lock, hold).filter(session -> session.isOwnOf(new HoldKey(lock, hold))));
             case Command.Release release -> heldBy(release.lock(), release.hold());
@@ -45,6 +46,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             case Command.LiftDelay lift -> Optional.empty();
             case Command.TransferLead transfer -> Optional.empty();
             case Command.PutCursor put -> Optional.empty();
+            case Command.SetCursor set -> Optional.empty();
             case Command.ForgetCursor forget -> Optional.empty();
             case Command.ArchiveReached reached -> Optional.empty();
             case Command.KeepEvents keep -> Optional.empty();
@@ -155,7 +157,8 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
                 || command instanceof Command.AcquireTimed
                 || command instanceof Command.ClaimRun
                 || command instanceof Command.UseNames
-                || command instanceof Command.Publish;
+                || command instanceof Command.Publish
+                || command instanceof Command.PublishOnce;
     }
 
     /** Returns whether a command changes something in the session of another caller, and may do that. */

@@ -17,7 +17,7 @@ record Remnants(StateMeter meter, LockTable locks, ElectionTable elections, RunT
     private static final int SHORT = 88;
 
     /** So many of each kind are kept in any case. */
-    private static final int KEPT = 1_000;
+    static final int KEPT = 1_000;
 
     /** The most that one decree forgets. */
     private static final int AT_ONCE = 64;

@@ -232,6 +232,11 @@ final class SessionTable {
         return Optional.ofNullable(open.get(id));
     }
 
+    /** Returns the open session with this name in vector clocks. */
+    Optional<SessionEntry> findProcess(String process) {
+        return Optional.ofNullable(byName.get(process));
+    }
+
     /** Returns the outcome for a command that names a session that is not open. */
     Outcome notOpen(SessionId id) {
         Optional<Position> end = ended.of(id);

@@ -44,7 +44,7 @@ public record StateSizes(
                     topics.size(),
                     topics.values().stream().mapToLong(TopicView::events).sum(),
                     publishing.topics().eventBytes(),
-                    publishing.cursors().count());
+                    publishing.cursors().table().count());
         }
     }
 }

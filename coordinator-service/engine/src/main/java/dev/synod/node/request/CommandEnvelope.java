@@ -50,6 +50,8 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());
             case Command.UseNames use -> FeatureLevel.LEVEL_12;
+            case Command.PublishOnce once -> FeatureLevel.LEVEL_12;
+            case Command.SetCursor set -> FeatureLevel.LEVEL_12;
             case Command.OfTimedHold timed -> FeatureLevel.LEVEL_12;
             case Command other -> FeatureLevel.FIRST;
         };

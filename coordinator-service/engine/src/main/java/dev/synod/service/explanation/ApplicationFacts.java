@@ -1,5 +1,6 @@
 package dev.synod.service.explanation;
 
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView.Share;
@@ -17,6 +18,7 @@ import java.util.List;
  *
  * @param awaited the locks that somebody waits for, by name
  * @param silent the sessions that end soon and hold or lead something, if this node knows them
+ * @param behind the cursors that have unread events or fail
  */
 public record ApplicationFacts(
         WaitGraph waits,
@@ -24,7 +26,9 @@ public record ApplicationFacts(
         List<JobView> jobs,
         List<EndingSession> silent,
         TopicUsage topics,
-        List<NameUse.Conflict> names) {
+        List<NameUse.Conflict> names,
+        List<CursorView> behind,
+        boolean hasArchive) {
 
     private static final int MOST = 1_000;
 
@@ -50,6 +54,8 @@ public record ApplicationFacts(
                 state.jobs("", "", MOST),
                 ending,
                 state.topicUsage(),
-                state.nameConflicts(MOST));
+                state.nameConflicts(MOST),
+                state.lags(MOST).cursors(),
+                state.topics().archived().isPresent());
     }
 }

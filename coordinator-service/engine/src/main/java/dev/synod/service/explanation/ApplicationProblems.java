@@ -43,6 +43,7 @@ public final class ApplicationProblems {
                         .or(() -> job.newest().flatMap(run -> ended(job, run, viewer)))
                         .ifPresent(found::add));
         found.addAll(NameProblems.of(facts.names(), viewer));
+        found.addAll(CursorProblems.of(facts.behind(), facts.hasArchive(), viewer));
         if (100L * facts.topics().topics() >= (long) MANY_TOPICS * facts.topics().limit()) {
             found.add(manyTopics(facts.topics()));
         }
