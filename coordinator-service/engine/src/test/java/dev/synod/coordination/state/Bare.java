@@ -2,6 +2,7 @@ package dev.synod.coordination.state;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.CandidateView;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
@@ -10,9 +11,12 @@ import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.SessionView;
 import java.util.List;
+import java.util.Optional;
 
 /** Holds without the context that the lock handed on, and sessions without what they have: the rest of them. */
 final class Bare {
+
+    static final CursorView.Unread NOTHING_UNREAD = new CursorView.Unread(0, 0, Optional.empty(), 0, 1);
 
     private Bare() {}
 
@@ -38,6 +42,9 @@ final class Bare {
             case Outcome.ManyHeld(var hold) -> new Outcome.ManyHeld(of(hold));
             case Outcome.Entered(var candidate) -> new Outcome.Entered(of(candidate));
             case Outcome.Transferred(var election) -> new Outcome.Transferred(of(election));
+            case Outcome.CursorStands(var it) -> new Outcome.CursorStands(new CursorView(
+                    it.topic(), it.consumer(), it.sequence(), it.holds(), it.store(), it.revision(), it.pending(),
+                    it.failing(), NOTHING_UNREAD));
             case Outcome other -> other;
         };
     }

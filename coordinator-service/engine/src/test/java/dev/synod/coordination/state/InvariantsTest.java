@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.Waiting;
-import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.Outcome;
@@ -17,7 +16,6 @@ import dev.synod.coordination.event.ProcessTable;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
-import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
@@ -43,7 +41,8 @@ class InvariantsTest {
     private final SessionTable sessions = new SessionTable(Quotas.STANDARD, new ProcessTable(99));
     private final LockTable locks = new LockTable(Quotas.STANDARD, sessions);
     private final ElectionTable elections = new ElectionTable(Quotas.STANDARD, sessions);
-    private final EventPublisher publishing = new EventPublisher(EventLimits.STANDARD, sessions, new ProcessTable(99));
+    private final EventPublisher publishing =
+            new EventPublisher(EventLimits.STANDARD, sessions, new ProcessTable(99), List.of());
     private final StateChecker audit = new StateChecker(sessions, locks, elections, publishing);
     private long slot;
 

@@ -3,10 +3,12 @@ package dev.synod.coordination.state;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
@@ -24,6 +26,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.SourceName;
 import dev.synod.coordination.name.TopicName;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
@@ -67,7 +70,11 @@ final class LargestRequests {
         CURSORS(LargestRequests::putCursors),
         ADMIN_REQUESTS(LargestRequests::askForMember),
         HOLDS_WITH_AN_END_TIME(LargestRequests::keepHold),
-        USED_NAMES(LargestRequests::useNames);
+        USED_NAMES(LargestRequests::useNames),
+        LANES(all -> all.publishOnce(new PublishId.InLane(0, 1))),
+        SOURCES(all -> all.publishOnce(new PublishId.OfSource(new SourceName("s".repeat(200)), 1, "m"))),
+        KEYS_OF_TOPICS(all -> all.publishOnce(new PublishId.KeyOfTopic("k".repeat(200)))),
+        FAILING_LISTENERS(LargestRequests::reportFailure);
 
         private final Consumer<LargestRequests> round;
 
@@ -199,6 +206,25 @@ final class LargestRequests {
         }
     }
 
+    private void publishOnce(PublishId id) {
+        if (rules != Rules.LEVEL_11) {
+            var topic = new TopicName(name());
+            say(new Command.PublishOnce(event(open(name()), topic, List.of()), id));
+            say(new Command.DeleteTopic(topic));
+        }
+    }
+
+    private void reportFailure() {
+        if (rules != Rules.LEVEL_11) {
+            say(new Command.SetCursor(
+                    new Command.PutCursor(new TopicName(name()), new ConsumerName(name()), 0, Command.Rewind.IGNORED),
+                    Optional.empty(),
+                    Optional.of(CursorView.Store.DATABASE),
+                    Optional.of(Position.ZERO),
+                    Optional.of(new CursorView.Failure(1, 1, text(CursorView.Failure.LONGEST_MESSAGE)))));
+        }
+    }
+
     private void keepHold() {
         if (rules == Rules.LEVEL_11) {
             return; // it has no such commands
@@ -255,7 +281,7 @@ final class LargestRequests {
         say(new Command.DeleteJob(job));
     }
 
-    private static Command event(SessionId session, TopicName topic, List<EventId> causes) {
+    private static Command.Publish event(SessionId session, TopicName topic, List<EventId> causes) {
         var draft = new EventDraft("t", Optional.empty(), EventContent.Json.of("1"), causes);
         return new Command.Publish(session, topic, List.of(draft), Optional.empty());
     }

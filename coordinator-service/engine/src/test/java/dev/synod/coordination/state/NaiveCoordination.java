@@ -110,6 +110,8 @@ final class NaiveCoordination {
             case Command.UseNames use -> refused(new InSession(use.session())).orElseGet(() -> use(use));
             case Command.Publish publish -> throw new IllegalArgumentException("for NaiveEvents: " + publish);
             case Command.PutCursor put -> throw new IllegalArgumentException("for NaiveEvents: " + put);
+            case Command.PublishOnce once -> throw new IllegalArgumentException("for NaiveEvents: " + once);
+            case Command.SetCursor set -> throw new IllegalArgumentException("for NaiveEvents: " + set);
             case Command.ForgetCursor forget -> throw new IllegalArgumentException("for NaiveEvents: " + forget);
             case Command.ArchiveReached reached -> throw new IllegalArgumentException("for NaiveEvents: " + reached);
             case Command.SetMemoryLimit set -> done();

@@ -7,6 +7,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.TopicTable;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -36,9 +38,14 @@ final class NaiveEvents {
     /** Since the last command that could change it. */
     private NaiveNews.Picture standing;
     private final Map<TopicName, Long> last = new LinkedHashMap<>();
-    private final Map<List<Object>, Long> cursors = new LinkedHashMap<>();
-    private final Map<SessionId, List<AnAnswer>> answers = new LinkedHashMap<>();
-    private final Map<SessionId, Long> largestForgotten = new LinkedHashMap<>();
+    private final NaiveCursors cursors;
+
+    /** By the session or topic, and the key. No walk lasts for the hour after which they are forgotten. */
+    private final Map<List<Object>, AnAnswer> answers = new LinkedHashMap<>();
+
+    /** By the session and the lane. */
+    private final Map<List<Object>, AnAnswer> lanes = new LinkedHashMap<>();
+
     private Optional<Position> archived = Optional.empty();
     private int window;
     private boolean isBehind;
@@ -47,10 +54,11 @@ final class NaiveEvents {
     private Position now = Position.ZERO;
     private Instant wall = Instant.EPOCH;
 
-    private record AnAnswer(String key, TopicName topic, List<EventDraft> drafts, List<StampedEvent> events) {}
+    private record AnAnswer(long number, TopicName topic, List<EventDraft> drafts, List<StampedEvent> events) {}
 
     NaiveEvents(Quotas quotas) {
         this.quotas = quotas;
+        cursors = new NaiveCursors(quotas.events().cursors());
         naive = new NaiveCoordination(quotas);
         clocks = new NaiveClocks(naive::isOpen);
         news = new NaiveNews(naive, clocks);
@@ -90,7 +98,7 @@ final class NaiveEvents {
     }
 
     Optional<Long> cursor(Object topic, Object consumer) {
-        return Optional.ofNullable(cursors.get(List.of(topic, consumer)));
+        return cursors.find(topic, consumer);
     }
 
     /** Compares what the cluster has told of the last command. */
@@ -121,10 +129,17 @@ final class NaiveEvents {
                 naive.caller = Optional.empty();
                 yield outcome;
             }
-            case Command.Publish publish -> publish(publish);
-            case Command.PutCursor put -> put(put);
+            case Command.Publish publish -> publish(publish, Optional.empty());
+            case Command.PublishOnce(var publish, var id) -> publish(publish, Optional.of(id));
+            case Command.PutCursor put -> decide(new Command.SetCursor(put));
+            case Command.SetCursor set -> {
+                Outcome outcome = cursors.set(set, last(set.put().topic()), now, wall);
+                RandomEvents.TOPICS.forEach(this::trim);
+                yield outcome;
+            }
             case Command.ForgetCursor(var topic, var consumer) -> {
-                cursors.remove(List.of(topic, consumer));
+                cursors.forget(topic, consumer);
+                RandomEvents.TOPICS.forEach(this::trim);
                 yield new Outcome.Done();
             }
             case Command.ArchiveReached(var through) -> {
@@ -134,7 +149,7 @@ final class NaiveEvents {
             }
             case Command.DeleteTopic(var topic) -> {
                 clocks.kept.remove(topic);
-                cursors.keySet().removeIf(cursor -> cursor.getFirst().equals(topic));
+                cursors.deleted(topic, last(topic), now);
                 yield new Outcome.Done();
             }
             case Command.KeepEvents keep -> {
@@ -162,6 +177,7 @@ final class NaiveEvents {
             case Command.ClaimRun claim -> Optional.of(new Owner.InSession(claim.session()));
             case Command.UseNames use -> Optional.of(new Owner.InSession(use.session()));
             case Command.Publish publish -> Optional.of(new Owner.InSession(publish.session()));
+            case Command.PublishOnce once -> Optional.of(new Owner.InSession(once.publish().session()));
             case Command other -> Optional.empty();
         };
         if (owner.isPresent() && owner.get() instanceof Owner.OwnSession) {
@@ -219,6 +235,7 @@ final class NaiveEvents {
             case Command.CloseSession(var session) -> Optional.of(session);
             case Command.ExpireSession(var session) -> Optional.of(session);
             case Command.Publish publish -> Optional.of(publish.session());
+            case Command.PublishOnce once -> Optional.of(once.publish().session());
             case Command.Acquire ask -> ask.owner() instanceof Owner.InSession(var session)
                     ? Optional.of(session)
                     : holder(ask.lock(), ask.hold()).filter(hold -> naive.ownsSession(ask.lock(), ask.hold()))
@@ -261,7 +278,7 @@ final class NaiveEvents {
                 .findFirst();
     }
 
-    private Outcome publish(Command.Publish asked) {
+    private Outcome publish(Command.Publish asked, Optional<PublishId> id) {
         Optional<SessionId> session = named(asked);
         if (session.isEmpty()) {
             return naive.apply(now, wall, new Command.EnterElection(
@@ -271,27 +288,62 @@ final class NaiveEvents {
                     "",
                     0)); // refused as everything is that names it
         }
-        Outcome outcome = asked.keys().isEmpty()
-                ? asked.key().flatMap(key -> again(asked, key)).orElseGet(() -> publishNew(asked))
-                : each(asked);
+        Outcome outcome = id.map(its -> once(asked, its)).orElseGet(() -> asked.keys().isEmpty()
+                ? asked.key().flatMap(key -> again(asked, asked.session(), key)).orElseGet(() -> publishNew(asked))
+                : each(asked));
         context = clocks.clock(asked.session());
         return outcome;
     }
 
-    private Optional<Outcome> again(Command.Publish asked, String key) {
-        for (AnAnswer answer : answers.getOrDefault(asked.session(), List.of())) {
-            if (answer.key().equals(key)) {
-                if (!answer.topic().equals(asked.topic()) || !answer.drafts().equals(asked.drafts())) {
-                    return Optional.of(new Outcome.KeyReused(key));
+    private Outcome once(Command.Publish asked, PublishId id) {
+        return switch (id) {
+            case PublishId.InLane(int lane, long number) -> {
+                List<Object> place = List.of(asked.session(), lane);
+                AnAnswer before = lanes.get(place);
+                if (before == null || before.number() < number) {
+                    yield publishNew(asked, events -> lanes.put(place, answer(number, asked, events)));
                 }
-                boolean areKept = clocks.visible().containsAll(answer.events());
-                return Optional.of(
-                        areKept ? new Outcome.Published(answer.events()) : new Outcome.KeyForgotten(key));
+                yield before.number() > number
+                        ? new Outcome.NumberPassed(number, before.number())
+                        : repeat(before, asked, new Outcome.NumberReused(number));
             }
+            case PublishId.KeyOfTopic(var key) -> {
+                Optional<Outcome> before = again(asked, asked.topic(), key);
+                if (before.isPresent() && before.get() instanceof Outcome.Published(var events)) {
+                    var known = clocks.clock(asked.session()).merge(events.getLast().stamp().context());
+                    clocks.clocks.put(asked.session(), known);
+                }
+                yield before.orElseGet(() -> publishNew(
+                        asked, events -> answers.put(List.of(asked.topic(), key), answer(0, asked, events))));
+            }
+            case PublishId.OfSource batch -> throw new IllegalArgumentException("this model has no floors: " + batch);
+        };
+    }
+
+    private static AnAnswer answer(long number, Command.Publish asked, List<StampedEvent> events) {
+        return new AnAnswer(number, asked.topic(), asked.drafts(), List.copyOf(events));
+    }
+
+    private Outcome publishNew(Command.Publish asked, Consumer<List<StampedEvent>> remember) {
+        Outcome outcome = publishNew(asked);
+        if (outcome instanceof Outcome.Published(var events)) {
+            remember.accept(events);
         }
-        boolean isForgotten = key.matches("[1-9][0-9]*")
-                && Long.parseLong(key) <= largestForgotten.getOrDefault(asked.session(), 0L);
-        return isForgotten ? Optional.of(new Outcome.KeyForgotten(key)) : Optional.empty();
+        return outcome;
+    }
+
+    private Optional<Outcome> again(Command.Publish asked, Object scope, String key) {
+        return Optional.ofNullable(answers.get(List.of(scope, key)))
+                .map(answer -> repeat(answer, asked, new Outcome.KeyReused(key)));
+    }
+
+    private Outcome repeat(AnAnswer answer, Command.Publish asked, Outcome ifOther) {
+        if (!answer.topic().equals(asked.topic()) || !answer.drafts().equals(asked.drafts())) {
+            return ifOther;
+        }
+        return clocks.visible().containsAll(answer.events())
+                ? new Outcome.Published(answer.events())
+                : new Outcome.PublishedBefore(answer.events().getFirst().sequence());
     }
 
     /** One after the other, each as if it were asked for alone; unless one of them is refused. */
@@ -302,7 +354,7 @@ final class NaiveEvents {
         for (int i = 0; i < asked.drafts().size(); i++) {
             EventDraft draft = asked.drafts().get(i);
             String key = asked.keys().get(i);
-            Optional<Outcome> again = again(alone(asked, draft, key), key);
+            Optional<Outcome> again = again(alone(asked, draft, key), asked.session(), key);
             if (keys.contains(key)) {
                 if (!fresh.get(keys.indexOf(key)).equals(draft)) {
                     return new Outcome.KeyReused(key);
@@ -313,7 +365,7 @@ final class NaiveEvents {
             } else if (again.get() instanceof Outcome.Published(var events)) {
                 before.put(key, events.get(0));
             } else {
-                return again.get();
+                return again.get() instanceof Outcome.PublishedBefore ? new Outcome.KeyForgotten(key) : again.get();
             }
         }
         if (!fresh.isEmpty()) {
@@ -388,34 +440,13 @@ final class NaiveEvents {
     private void trim(TopicName topic) {
         List<StampedEvent> events = clocks.kept.getOrDefault(topic, List.of());
         while (events.size() > Math.max(1, window)
+                && !cursors.holds(events.get(0))
                 && archived.map(reached -> !events.get(0).position().isAfter(reached)).orElse(true)) {
             events.remove(0);
         }
     }
 
     private void remember(Command.Publish asked, String key, List<StampedEvent> events) {
-        List<AnAnswer> all = answers.computeIfAbsent(asked.session(), session -> new ArrayList<>());
-        all.add(new AnAnswer(key, asked.topic(), asked.drafts(), List.copyOf(events)));
-        if (all.size() > quotas.events().keys()) {
-            String forgotten = all.remove(0).key();
-            if (forgotten.matches("[1-9][0-9]*")) {
-                largestForgotten.merge(asked.session(), Long.parseLong(forgotten), Math::max);
-            }
-        }
-    }
-
-    private Outcome put(Command.PutCursor asked) {
-        if (asked.sequence() > last(asked.topic())) {
-            return new Outcome.BeyondLast(last(asked.topic()));
-        }
-        List<Object> cursor = List.of(asked.topic(), asked.consumer());
-        Long before = cursors.get(cursor);
-        if (before == null && cursors.size() == quotas.events().cursors()) {
-            return new Outcome.QuotaReached("");
-        }
-        if (before == null || asked.sequence() > before || asked.rewind() == Command.Rewind.ALLOWED) {
-            cursors.put(cursor, asked.sequence());
-        }
-        return new Outcome.CursorStands(cursors.getOrDefault(cursor, 0L));
+        answers.put(List.of(asked.session(), key), answer(0, asked, events));
     }
 }

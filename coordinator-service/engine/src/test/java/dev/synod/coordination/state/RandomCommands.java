@@ -62,7 +62,7 @@ final class RandomCommands {
         force = new Random(seed);
         callers = new Random(seed);
         openings = new Random(seed + 1);
-        events = new RandomEvents(random);
+        events = new RandomEvents(random, new Random(seed + 2));
         permit = new LockMode.Permit(1 + random.nextInt(3));
         known.add(new SessionId(PROCESSES.get(0), new Position(1_000_000)));
     }
@@ -70,6 +70,12 @@ final class RandomCommands {
     /** Draws commands about holds with an end time too. Their times fit decrees that are a second apart. */
     RandomCommands withTimedHolds() {
         timed = Optional.of(new Random(force.nextLong()));
+        return this;
+    }
+
+    /** Draws batches of sources too. They can give a session a floor. */
+    RandomCommands withSources() {
+        events.withSources();
         return this;
     }
 

@@ -4,15 +4,19 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.SourceName;
 import dev.synod.coordination.name.TopicName;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +32,17 @@ final class RandomEvents {
     private final Random random;
     private final List<StampedEvent> heard = new ArrayList<>();
 
-    RandomEvents(Random random) {
+    /** For what only level 12 has. */
+    private final Random more;
+
+    /** The positions of the commands that were drawn for each cursor. */
+    private final Map<List<Object>, List<Position>> revisions = new LinkedHashMap<>();
+
+    private boolean hasSources;
+
+    RandomEvents(Random random, Random more) {
         this.random = random;
+        this.more = more;
     }
 
     /** Events that commands may name from now on. */
@@ -40,7 +53,50 @@ final class RandomEvents {
         }
     }
 
+    /** Draws batches of sources too. */
+    void withSources() {
+        hasSources = true;
+    }
+
     Command draw(SessionId session, long now) {
+        Command command = ofLevel11(session, now);
+        return switch (command) {
+            case Command.Publish publish when publish.keys().isEmpty() && more.nextBoolean() -> new Command.PublishOnce(
+                    new Command.Publish(session, publish.topic(), publish.drafts(), Optional.empty()), id(now));
+            case Command.PutCursor put when more.nextInt(3) > 0 -> set(put, now);
+            default -> command;
+        };
+    }
+
+    private PublishId id(long now) {
+        long number = Math.max(1, now / 40 - more.nextInt(2));
+        return switch (more.nextInt(hasSources ? 4 : 3)) {
+            case 0, 1 -> new PublishId.InLane(more.nextInt(2), number);
+            case 2 -> new PublishId.KeyOfTopic("k" + more.nextInt(12));
+            default -> new PublishId.OfSource(new SourceName("db" + more.nextInt(2)), number, "m" + more.nextInt(2));
+        };
+    }
+
+    /** A listener knows the revision if the cursor's last command has set it, or the one before. */
+    private Command set(Command.PutCursor put, long now) {
+        var drawn = revisions.computeIfAbsent(List.of(put.topic(), put.consumer()), first -> new ArrayList<>());
+        int back = drawn.size() - 1 - more.nextInt(2);
+        var revision = sometimes(back < 0 ? Position.ZERO : drawn.get(back));
+        drawn.add(new Position(now));
+        var failure = new CursorView.Failure(more.nextInt(2), more.nextInt(3), "error " + more.nextInt(2));
+        return new Command.SetCursor(
+                put,
+                sometimes(more.nextBoolean()),
+                sometimes(more.nextBoolean() ? CursorView.Store.CLUSTER : CursorView.Store.DATABASE),
+                revision,
+                revision.flatMap(known -> sometimes(failure)));
+    }
+
+    private <T> Optional<T> sometimes(T value) {
+        return more.nextInt(3) > 0 ? Optional.of(value) : Optional.empty();
+    }
+
+    private Command ofLevel11(SessionId session, long now) {
         return switch (random.nextInt(12)) {
             case 0 -> new Command.PutCursor(topic(), one(CONSUMERS), random.nextInt(7), rewind());
             case 1 -> random.nextInt(6) == 0

@@ -36,7 +36,7 @@ final class RandomHistory {
 
     RandomHistory(long seed) {
         this.seed = seed;
-        commands = new RandomCommands(seed).withTimedHolds();
+        commands = new RandomCommands(seed).withTimedHolds().withSources();
         coordination = new CoordinationState(BOUNDS.get((int) (seed % BOUNDS.size())));
     }
 

@@ -101,8 +101,8 @@ final class ReadUser implements Client.Activity {
             if (outcome.isPresent() && outcome.get() instanceof Outcome.BeyondLast) {
                 client.world().marks().reached(Mark.CURSOR_BEYOND);
             } else if (outcome.isPresent()
-                    && outcome.get() instanceof Outcome.CursorStands(long stands)
-                    && stands != wanted) {
+                    && outcome.get() instanceof Outcome.CursorStands(var stands)
+                    && stands.sequence() != wanted) {
                 client.world().marks().reached(Mark.CURSOR_KEPT);
             }
             client.ask(Looking.cursor(topic, consumer, client.patience()), reply -> done.run());

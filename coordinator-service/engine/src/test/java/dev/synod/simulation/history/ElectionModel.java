@@ -73,7 +73,9 @@ public final class ElectionModel implements Model<ElectionState> {
             case Command.OfJob ofJob -> List.of(state);
             case Command.UseNames use -> List.of(state);
             case Command.Publish publish -> List.of(state);
+            case Command.PublishOnce once -> List.of(state);
             case Command.PutCursor put -> List.of(state);
+            case Command.SetCursor set -> List.of(state);
             case Command.ForgetCursor forget -> List.of(state);
             case Command.ArchiveReached reached -> List.of(state);
             case Command.KeepEvents keep -> List.of(state);

@@ -1,25 +1,27 @@
 package dev.synod.server.ops;
 
-import dev.synod.coordination.state.CoordinationState;
+import dev.synod.coordination.CursorLags;
 import dev.synod.coordination.state.StateSizes;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Shows how many entries of each kind the replicated state has, as this node has applied it. Each scrape counts them
- * once.
+ * Shows how many entries of each kind the replicated state has, as this node has applied it, and the {@link
+ * CursorMetrics}. Each scrape counts them once.
  */
 public final class SizeMetrics implements MeterBinder {
 
@@ -35,29 +37,33 @@ public final class SizeMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         if (registry instanceof PrometheusMeterRegistry prometheus) {
-            prometheus.getPrometheusRegistry().register((Collector) this::collect);
+            prometheus.getPrometheusRegistry().register((MultiCollector) this::collect);
         }
     }
 
-    MetricSnapshot collect() {
-        var entries = GaugeSnapshot.builder()
-                .name("synod_state_entries")
-                .help("entries of the replicated state, by kind");
-        var counted = node.readLocally(CoordinationState::sizes);
+    private record Counted(StateSizes sizes, CursorLags lags) {}
+
+    MetricSnapshots collect() {
+        var all = MetricSnapshots.builder();
+        var counted = node.readLocally(state -> new Counted(state.sizes(), state.lags(CursorMetrics.MOST)));
         try {
-            if (counted.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) instanceof Answer.Done<StateSizes> done) {
-                add(done.value(), entries);
+            if (counted.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) instanceof Answer.Done<Counted> done) {
+                all.metricSnapshot(entries(done.value().sizes()));
+                new CursorMetrics(done.value().lags(), Instant.now()).gauges().forEach(all::metricSnapshot);
             }
         } catch (TimeoutException | ExecutionException busyOrEnded) {
             counted.cancel(false);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
-        return entries.build();
+        return all.build();
     }
 
-    private static void add(StateSizes sizes, GaugeSnapshot.Builder entries) {
-        entries.dataPoint(of("session", sizes.sessions()))
+    private static MetricSnapshot entries(StateSizes sizes) {
+        return GaugeSnapshot.builder()
+                .name("synod_state_entries")
+                .help("entries of the replicated state, by kind")
+                .dataPoint(of("session", sizes.sessions()))
                 .dataPoint(of("lock", sizes.locks()))
                 .dataPoint(of("hold", sizes.holds()))
                 .dataPoint(of("waiting", sizes.waiting()))
@@ -66,7 +72,8 @@ public final class SizeMetrics implements MeterBinder {
                 .dataPoint(of("job", sizes.jobs()))
                 .dataPoint(of("topic", sizes.topics()))
                 .dataPoint(of("event", sizes.events()))
-                .dataPoint(of("cursor", sizes.cursors()));
+                .dataPoint(of("cursor", sizes.cursors()))
+                .build();
     }
 
     private static GaugeDataPointSnapshot of(String kind, long number) {

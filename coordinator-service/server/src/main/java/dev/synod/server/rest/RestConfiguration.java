@@ -1,6 +1,7 @@
 package dev.synod.server.rest;
 
 import dev.synod.api.clock.VectorClock;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.node.port.Coordinator;
 import dev.synod.server.ops.Tracing;
@@ -14,6 +15,7 @@ import dev.synod.server.rest.connection.EventLoop;
 import dev.synod.server.rest.connection.HeapLimits;
 import dev.synod.server.rest.connection.RequestMeters;
 import dev.synod.server.rest.connection.WatchedProtocol;
+import dev.synod.server.rest.event.BatchItemsDeserializer;
 import dev.synod.server.rest.event.EventApiConfiguration;
 import dev.synod.server.rest.event.RawJsonDeserializer;
 import dev.synod.server.rest.http.ApiRequestInterceptor;
@@ -319,6 +321,8 @@ public class RestConfiguration {
             var module = new SimpleModule().addSerializer(VectorClock.class, new ClockSerializer());
             module.setValueInstantiators(new RecordCreators());
             builder.addMixIn(PublishRequest.class, RawJsonDeserializer.OfEvent.class)
+                    .addMixIn(BatchRequest.Item.class, RawJsonDeserializer.OfEvent.class)
+                    .addMixIn(BatchRequest.class, BatchItemsDeserializer.OfBatch.class)
                     .addModule(module)
                     .enable(
                             DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,

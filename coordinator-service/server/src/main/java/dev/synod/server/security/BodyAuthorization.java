@@ -15,6 +15,7 @@ import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UpgradeRequest;
 import dev.synod.api.UseNamesRequest;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.CursorRequest;
 import jakarta.servlet.http.HttpServletRequest;
@@ -102,6 +103,7 @@ final class BodyAuthorization extends RequestBodyAdviceAdapter {
             case UseNamesRequest using -> using.uses().orElse(List.of()).stream()
                     .filter(Objects::nonNull)
                     .forEach(use -> use.name().ifPresent(name -> Authorization.require(caller, toUse(use), name)));
+            case BatchRequest batch -> batch.session().ifPresent(id -> Authorization.requireSession(caller, id));
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));
             case OutcomeRequest _, EmptyRequest _, CursorRequest _, CompareStampsRequest _, TransferLeadRequest _ -> {}

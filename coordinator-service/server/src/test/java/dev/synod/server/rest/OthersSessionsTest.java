@@ -110,6 +110,13 @@ class OthersSessionsTest {
             entry(
                     "POST /v1/topics/{topic}/events",
                     List.of(Attempt.of("/v1/topics/{name}/events", "{\"session\":\"{session}\",\"type\":\"t\"}", 201))),
+            entry(
+                    "POST /v1/topics/{topic}/batches",
+                    List.of(Attempt.of(
+                            "/v1/topics/{name}/batches",
+                            "{\"session\":\"{session}\",\"source\":\"s\",\"number\":1,\"mark\":\"m\","
+                                    + "\"events\":[{\"type\":\"t\"}]}",
+                            200))),
             entry("DELETE /v1/topics/{topic}", List.of()),
             entry("PUT /v1/topics/{topic}/consumers/{consumer}", List.of()),
             entry("DELETE /v1/topics/{topic}/consumers/{consumer}", List.of()),

@@ -3,10 +3,12 @@ package dev.synod.server.rest.event;
 import dev.synod.api.ProblemType;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
+import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.security.Operation;
@@ -25,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 
 /** The endpoints of cursors. A cursor stores how far a consumer has read a topic. */
 @Controller
-@RequestMapping("/v1/topics/{topic}/consumers")
+@RequestMapping("/v1")
 class CursorController {
 
     private final EventService events;
@@ -36,7 +38,19 @@ class CursorController {
         this.contexts = contexts;
     }
 
-    @GetMapping(produces = MediaTypes.JSON)
+    @GetMapping(path = "/consumers", produces = MediaTypes.JSON)
+    @LargeRead
+    @AcceptsParameters({ApiParameter.PREFIX, ApiParameter.LIMIT, ApiParameter.AFTER, ApiParameter.CONSISTENCY})
+    @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.WHOLE_PREFIX)
+    @ApiOperation(
+            description = "Lists the cursors of all topics with their lag, by topic and consumer. `prefix` and `after` "
+                    + "are names of topics. A page has all cursors of its last topic, also beyond `limit`.",
+            body = CursorPage.class)
+    Result<CursorPage> listAll(HttpServletRequest request) {
+        return events.allCursors(RequestContexts.page(request), contexts.of(request));
+    }
+
+    @GetMapping(path = "/topics/{topic}/consumers", produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(description = "Lists all cursors of a topic, by consumer.", body = CursorList.class)
@@ -44,14 +58,16 @@ class CursorController {
         return events.cursors(topic, contexts.of(request));
     }
 
-    @PutMapping(path = "/{consumer}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @PutMapping(path = "/topics/{topic}/consumers/{consumer}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.REWIND)
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(
             description = "Moves a consumer's cursor after an event, and returns the cursor. "
-                    + "A lower sequence is ignored without `rewind=true`.",
+                    + "A lower sequence is ignored without `rewind=true`. The topic keeps the events after the cursor, "
+                    + "unless `holds` is false. A listener sends the `revision` that it knows: if an operator has "
+                    + "moved the cursor since, nothing changes.",
             body = Cursor.class,
-            problems = ProblemType.TOO_MANY_REQUESTS)
+            problems = {ProblemType.NO_SUCH_CONSUMER, ProblemType.TOO_MANY_REQUESTS})
     Result<Cursor> put(
             @PathVariable String topic,
             @PathVariable String consumer,
@@ -61,7 +77,7 @@ class CursorController {
                 new CursorName(topic, consumer), body, ApiParameter.REWIND.in(request), contexts.of(request));
     }
 
-    @GetMapping(path = "/{consumer}", produces = MediaTypes.JSON)
+    @GetMapping(path = "/topics/{topic}/consumers/{consumer}", produces = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(
@@ -70,7 +86,7 @@ class CursorController {
         return events.cursor(new CursorName(topic, consumer), contexts.of(request));
     }
 
-    @DeleteMapping("/{consumer}")
+    @DeleteMapping("/topics/{topic}/consumers/{consumer}")
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(description = "Deletes a consumer's cursor. Succeeds also if there is none.", status = 204)
     Result<Result.Done> forget(

@@ -1,6 +1,8 @@
 package dev.synod.server.rest.event;
 
 import dev.synod.api.ProblemType;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.PublishRequest;
@@ -85,7 +87,8 @@ class TopicController {
     @ApiOperation(
             description = "Deletes a topic with its events and cursors. If the topic is used again, its sequences "
                     + "continue. Succeeds also if there is no such topic. An archive keeps the events that it has "
-                    + "already, and they can still be read; it does not get the others.",
+                    + "already, and they can still be read; it does not get the others. A cursor with a `store` "
+                    + "stays, and moves to the end.",
             status = 204,
             problems = ProblemType.FORBIDDEN)
     Result<Result.Done> delete(@PathVariable String topic, HttpServletRequest request) {
@@ -93,7 +96,13 @@ class TopicController {
     }
 
     @PostMapping(path = "/{topic}/events", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
-    @AcceptsParameters({ApiParameter.IDEMPOTENCY_KEY, ApiParameter.SYNOD_CONTEXT})
+    @AcceptsParameters({
+        ApiParameter.IDEMPOTENCY_KEY,
+        ApiParameter.KEY_SCOPE,
+        ApiParameter.LANE,
+        ApiParameter.NUMBER,
+        ApiParameter.SYNOD_CONTEXT
+    })
     @RequiresRight(value = Operation.PUBLISH_TO_TOPICS, forceable = true)
     @ApiOperation(
             description = "Publishes an event, or an array of 1 to 500 events of one session, all or none. "
@@ -112,9 +121,32 @@ class TopicController {
             })
     Deferred<Reply> publish(@PathVariable String topic, @RequestBody Publication body, HttpServletRequest request) {
         var key = RequestContexts.idempotencyKey(request);
-        var published = new PublishedEvents(body.form(), body.events(), key, List.of());
+        var parameters = new PublishedEvents.Parameters(
+                ApiParameter.LANE.in(request), ApiParameter.NUMBER.in(request), ApiParameter.KEY_SCOPE.in(request));
+        var published = new PublishedEvents(body.form(), body.events(), key, List.of(), parameters);
         return events.publish(topic, published, contexts.knowing(request))
                 .map(result -> published(result, body.form()));
+    }
+
+    @PostMapping(path = "/{topic}/batches", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.SYNOD_CONTEXT)
+    @RequiresRight(value = Operation.PUBLISH_TO_TOPICS, forceable = true)
+    @ApiOperation(
+            description = "Publishes the next batch of a source, such as an outbox: 1 to 500 events, all or none. "
+                    + "Any session can repeat a source's last batch, however late, and gets the same sequences. "
+                    + "An earlier number is refused.",
+            body = BatchReceipt.class,
+            problems = {
+                ProblemType.FORBIDDEN,
+                ProblemType.NO_SUCH_SESSION,
+                ProblemType.IDEMPOTENCY_KEY_REUSED,
+                ProblemType.SESSION_EXPIRED,
+                ProblemType.KEY_FORGOTTEN,
+                ProblemType.TOO_MANY_REQUESTS
+            })
+    Deferred<Result<BatchReceipt>> publishBatch(
+            @PathVariable String topic, @RequestBody BatchRequest body, HttpServletRequest request) {
+        return events.publishBatch(topic, body, contexts.knowing(request));
     }
 
     /** Returns the answer in the form of the request: one event, or an array. */
@@ -124,7 +156,7 @@ class TopicController {
             return switch (form) {
                 case ONE -> new Reply.Created(
                         new Result.Ok<>(first, events.position(), events.known()), "/v1/events/" + first.id());
-                case ARRAY -> new Reply.Created(
+                case ARRAY, BATCH -> new Reply.Created(
                         events,
                         "/v1/topics/" + first.topic() + "/events?after=" + (first.sequence() - 1) + "&limit="
                                 + events.body().size());

@@ -58,6 +58,24 @@ public enum ApiParameter {
             RequestContexts.IDEMPOTENCY_KEY,
             "5f2c-1",
             "Identifies the request: a retry with the same key gets the first answer. 1 to 200 visible characters."),
+    KEY_SCOPE(
+            Place.QUERY,
+            "keyScope",
+            "session",
+            "To what the Idempotency-Key belongs: `session` (default), or `topic`, so that any session can repeat the"
+                    + " request. A key is remembered for an hour, or less if memory is short."),
+    LANE(
+            Place.QUERY,
+            "lane",
+            "0",
+            "0 to 63, with `number` and instead of an Idempotency-Key. Send one request at a time in a lane: the"
+                    + " session remembers the last one of each."),
+    NUMBER(
+            Place.QUERY,
+            "number",
+            "17",
+            "From 1, and above the last number of the `lane`. The same number gets the first answer; a lower one is"
+                    + " refused."),
     LAST_EVENT_ID(
             Place.HEADER,
             RequestContexts.LAST_EVENT_ID,

@@ -42,9 +42,12 @@ import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.clock.VectorClock;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.ClusterChanges;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
+import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
@@ -140,6 +143,10 @@ final class Examples {
             Optional.empty(),
             Optional.empty());
 
+    private static final Cursor CURSOR = new Cursor(
+            "orders", "billing", 812, 0, true, Optional.of(Cursor.Store.cluster), 1077, Optional.empty(), 0, 3_355_443,
+            0, Optional.empty(), Optional.empty());
+
     private static final Event EVENT = new Event(
             BILLING + ":17",
             "orders",
@@ -196,12 +203,15 @@ final class Examples {
             Map.entry(ElectionPage.class, new ElectionPage(List.of(ELECTION), Optional.empty())),
             Map.entry(Event.class, EVENT),
             Map.entry(EventPage.class, new EventPage(List.of(EVENT), 812)),
-            Map.entry(CursorList.class, new CursorList(List.of(new Cursor("orders", "mailer", 812)))),
+            Map.entry(CursorList.class, new CursorList(List.of(CURSOR))),
+            Map.entry(CursorPage.class, new CursorPage(List.of(CURSOR), Optional.of("orders"))),
+            Map.entry(BatchRequest.class, batchRequest()),
+            Map.entry(BatchReceipt.class, new BatchReceipt(813, 813, false)),
             Map.entry(TopicPage.class, new TopicPage(List.of(new Topic("orders", 400, 413, 812)), Optional.empty())),
             Map.entry(PublishRequest.class, publishRequest()),
             Map.entry(Neighbours.class, new Neighbours(List.of(EVENT))),
             Map.entry(EventRelation.class, new EventRelation(Relation.CONCURRENT)),
-            Map.entry(Cursor.class, new Cursor("orders", "billing", 812)),
+            Map.entry(Cursor.class, CURSOR),
             Map.entry(CursorRequest.class, new CursorRequest(Optional.of(812L))),
             Map.entry(Cluster.class, cluster()),
             Map.entry(ClusterChanges.class, new ClusterChanges(cluster(), List.of(EVENT))),
@@ -277,6 +287,12 @@ final class Examples {
                     UNKNOWN_OUTCOME,
                     NOT_CAUGHT_UP -> Map.of();
         };
+    }
+
+    private static BatchRequest batchRequest() {
+        var one = publishRequest();
+        var item = new BatchRequest.Item(one.type(), one.key(), one.data());
+        return BatchRequest.of(one.session().orElseThrow(), "outbox-7f3a", 17, "c41d09", List.of(item));
     }
 
     private static PublishRequest publishRequest() {
