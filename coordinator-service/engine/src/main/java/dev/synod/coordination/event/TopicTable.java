@@ -8,7 +8,6 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
-import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.TopicView;
 import dev.synod.coordination.codec.Parts;
@@ -240,7 +239,6 @@ public final class TopicTable {
 
     /** Removes the oldest event, and returns how many bytes that frees. */
     private long takeFirst(TopicEntry entry) {
-        StateInvariant.UNREAD_KEPT.check(!entry.isOldestHeld(), entry::toString);
         long before = entry.bytes();
         StampedEvent oldest = spare.takeFirst(entry, archived.isPresent());
         long bytes = before - entry.bytes();

@@ -8,11 +8,13 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.Waiting;
+import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.NameUse;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -26,6 +28,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.SourceName;
 import dev.synod.coordination.name.TopicName;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -99,6 +102,17 @@ class CommandCodecTest {
                 new Golden(
                         new Command.PutCursor(ORDERS, AUDIT, 0, Command.Rewind.IGNORED),
                         "01 0d 06 6f7264657273 05 6175646974 00 00"),
+                new Golden(
+                        new Command.SetCursor(
+                                new Command.PutCursor(ORDERS, AUDIT, 3, Command.Rewind.IGNORED),
+                                Optional.of(false),
+                                Optional.of(CursorView.Store.DATABASE),
+                                Optional.of(new Position(300)),
+                                Optional.of(new CursorView.Failure(4, 2, "hot"))),
+                        "01 3d 06 6f7264657273 05 6175646974 03 00 01 00 01 01 01 ac02 01 04 02 03 686f74"),
+                publishedOnce(new PublishId.InLane(3, 300), "01 03 ac02"),
+                publishedOnce(new PublishId.KeyOfTopic("k"), "02 01 6b"),
+                publishedOnce(new PublishId.OfSource(new SourceName("k"), 300, "l"), "03 01 6b ac02 01 6c"),
                 new Golden(new Command.ForgetCursor(ORDERS, AUDIT), "01 0e 06 6f7264657273 05 6175646974"),
                 new Golden(new Command.ArchiveReached(Optional.of(new Position(300))), "01 0f 01 ac02"),
                 new Golden(new Command.ArchiveReached(Optional.empty()), "01 0f 00"),
@@ -278,6 +292,14 @@ class CommandCodecTest {
         assertThat(CommandCodec.decode(ByteBuffer.wrap(golden.bytes()))).isEqualTo(golden.command());
     }
 
+    private static Golden publishedOnce(PublishId id, String bytesOfId) {
+        var draft = new EventDraft("paid", Optional.empty(), EventContent.Json.of("1"), List.of());
+        var publish = new Command.Publish(SessionId.parse("billing-0@1042"), ORDERS, List.of(draft), Optional.empty());
+        return new Golden(
+                new Command.PublishOnce(publish, id),
+                "01 3c 09 62696c6c696e672d30 9208 06 6f7264657273 00 00 01 04 70616964 00 01 31 00 " + bytesOfId);
+    }
+
     @Test
     void everyKindOfCommandHasItsGoldenBytes() {
         var shown = golden().<Class<?>>map(golden -> golden.command().getClass()).collect(Collectors.toSet());
@@ -368,7 +390,7 @@ class CommandCodecTest {
                     Arguments.of("01 0c 01 70 01 01 74 00 00 01 00 00 01 31 00", "a type must be 1 to 200 characters"),
                     Arguments.of("01 0c 01 70 01 01 74 00 00 01 01 74 00 01 31 01 01 70 01", "the id of an event"),
                     Arguments.of("01 0c 01 70 01 01 74 00 01 01 6b 02 01 74 00 01 31 00 01 74 00 01 31 00", "one key"),
-                    Arguments.of("01 0d 01 74 01 63 00 02", "rewind must be 0 or 1, not 2"),
+                    Arguments.of("01 0d 01 74 01 63 00 02", "a tag for rewind that is not 0 or 1"),
                     Arguments.of("01 10 00 01", "a topic must keep at least 1 event"),
                     Arguments.of("01 11 00 00 11 00 00 02 01 70 01", "a command of kind 17 within one of kind 17"),
                     Arguments.of("01 11 00 00 03 01 70 01", "names no session whose clock can learn"),

@@ -8,6 +8,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.EventLimits;
 import dev.synod.coordination.name.ElectionName;
@@ -357,7 +358,8 @@ class EventsTest {
         }
 
         @Test
-        void thatAreNumbersAreNeverUsedAgainOnceForgotten() {
+        void atLevel11OnlyTheNewestAreKeptAndNumbersAreNeverUsedAgain() {
+            play.rules = Rules.LEVEL_11;
             publish("7", "1");
             publish("8", "1");
             publish("9", "1");
@@ -369,11 +371,13 @@ class EventsTest {
         }
 
         @Test
-        void areForgottenWithTheEventsThatTheyWereAnswered() {
+        void cannotShowEventsThatAreTrimmed() {
             publish("k", "1");
             for (int i = 0; i < 3; i++) {
                 publish(q);
             }
+            assertThat(publish("k", "1")).isEqualTo(new Outcome.PublishedBefore(1));
+            play.rules = Rules.LEVEL_11;
             assertThat(publish("k", "1")).isEqualTo(new Outcome.KeyForgotten("k"));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.event.EventLimits;
 import dev.synod.coordination.name.FencingToken;
@@ -47,7 +48,7 @@ class EveryFieldTest {
         }
         for (var rare : List.of(
                 forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs(), restored(500),
-                restored(700, 900))) {
+                restored(700, 900), withKeysOfLevel11())) {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
@@ -65,6 +66,14 @@ class EveryFieldTest {
         var play = new Play();
         play.open("p");
         LongStream.of(firsts).forEach(play::beginCluster);
+        return play.coordination;
+    }
+
+    /** One more key than a session keeps. */
+    private static CoordinationState withKeysOfLevel11() {
+        var play = new Play(Quotas.STANDARD.with(new EventLimits(9, 9_000, 9_000, 9, 9, 99, 2, 9)), Rules.LEVEL_11);
+        var event = Publishing.events(play.open("p"), "orders", 1, "a");
+        List.of("1", "2", "3").forEach(key -> play.say(Publishing.withKey(event, key)));
         return play.coordination;
     }
 

@@ -32,7 +32,7 @@ final class Play {
     static final Duration TTL = Duration.ofSeconds(10);
 
     final CoordinationState coordination;
-    private final Rules rules;
+    Rules rules;
     private long slot;
     private List<StateChange> changes = List.of();
     private List<StateChange> grown = List.of();

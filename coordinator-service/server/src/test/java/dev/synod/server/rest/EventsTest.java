@@ -477,12 +477,13 @@ class EventsTest {
             publish("b");
             http.get(cursor).is(ProblemType.NO_SUCH_CONSUMER);
 
-            String kept = "{\"topic\":\"%s\",\"consumer\":\"c\",\"sequence\":%d}";
-            assertThat(http.put(cursor, "{\"sequence\":2}").is(200).response().body())
-                    .isEqualTo(kept.formatted(topic, 2));
+            Answered created = http.put(cursor, "{\"sequence\":2}").is(200);
+            assertThat(created.response().body().replaceAll("(?<=limitBytes\":)\\d+", "9")).isEqualTo("""
+                    {"topic":"%s","consumer":"c","sequence":2,"lag":0,"holds":true,"revision":%d,"unreadBytes":0,\
+                    "limitBytes":9,"lost":0}""".formatted(topic, created.position()));
             assertThat(http.put(cursor, "{\"sequence\":1}").is(200).number("sequence")).isEqualTo(2);
             assertThat(http.put(cursor + "?rewind=true", "{\"sequence\":1}").is(200).number("sequence")).isEqualTo(1);
-            assertThat(http.get(cursor).is(200).response().body()).isEqualTo(kept.formatted(topic, 1));
+            assertThat(http.get(cursor).is(200).number("sequence")).isEqualTo(1);
 
             http.put(cursor, "{\"sequence\":3}").isInvalid("sequence");
             http.put(cursor, "{}").isInvalid("sequence");

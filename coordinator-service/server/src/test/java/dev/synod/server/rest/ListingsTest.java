@@ -116,15 +116,19 @@ class ListingsTest {
             http.put("/v1/topics/" + topic + cursor, "{\"sequence\":0}").is(200);
         }
         String listing = "/v1/topics?prefix=" + topic + ".&limit=1";
-        String entry = "{\"topic\":\"" + topic + ".b\",\"consumer\":\"%s\",\"sequence\":0}";
 
         assertThat(body(listing)).isEqualTo("""
                 {"topics":[{"topic":"%1$s.b","events":0,"firstSequence":1,"lastSequence":0}],"next":"%1$s.b"}\
                 """.formatted(topic));
         assertThat(body(listing + "&after=" + topic + ".b")).contains(topic + ".c").doesNotContain("next");
         assertThat(body("/v1/topics?prefix=" + topic)).containsOnlyOnce("\"" + topic + "\",\"events\":1");
-        assertThat(body("/v1/topics/" + topic + ".b/consumers"))
-                .isEqualTo("{\"consumers\":[" + entry.formatted("x") + "," + entry.formatted("y") + "]}");
+        assertThat(http.get("/v1/topics/" + topic + ".b/consumers").json().findValuesAsString("consumer"))
+                .containsExactly("x", "y");
+        var first = http.get("/v1/consumers?prefix=" + topic + "&limit=2").is(200);
+        assertThat(first.json().findValuesAsString("consumer")).containsExactly("z", "x", "y");
+        var second = http.get("/v1/consumers?prefix=" + topic + "&after=" + first.text("next")).is(200).json();
+        assertThat(second.findValuesAsString("consumer")).containsExactly("w");
+        assertThat(second.has("next")).isFalse();
         assertThat(body("/v1/topics/" + topic + ".d/consumers")).isEqualTo("{\"consumers\":[]}");
     }
 
