@@ -19,6 +19,9 @@ public enum StateInvariant implements Invariant {
     ONE_RUN("a firing of a job has at most one runner at a time, and none once it is finished"),
     /** The events of a topic are numbered from 1 in the order of decrees, without a gap. */
     SEQUENCE_GAPLESS("the events of a topic are numbered without a gap"),
+
+    /** Only an operator deletes such an event, with its topic. */
+    UNREAD_KEPT("no event is trimmed that a cursor holds and has not passed"),
     /**
      * Source: Lamport, Time, Clocks, and the Ordering of Events in a Distributed System (1978), section "Logical
      * Clocks".

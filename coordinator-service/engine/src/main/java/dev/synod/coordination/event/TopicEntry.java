@@ -91,6 +91,7 @@ final class TopicEntry {
     }
 
     StampedEvent takeFirst() {
+        StateInvariant.UNREAD_KEPT.check(!isOldestHeld(), () -> events.getFirst().id() + " of " + name);
         StampedEvent first = events.takeFirst();
         archived = Math.max(0, archived - 1);
         return first;

@@ -129,6 +129,10 @@ final class AnsweredKeys {
         meter.grow(size(key, answered));
     }
 
+    static boolean isNumber(String key) {
+        return number(key) != NONE;
+    }
+
     /** Returns the key as a number from 1; {@link #NONE} if it is not one, or has leading zeros. */
     private static long number(String key) {
         if (key.isEmpty() || key.length() > MOST_DIGITS || key.charAt(0) == '0') {

@@ -11,8 +11,11 @@ import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.AnsweredKeys.Answered;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +24,8 @@ import java.util.TreeMap;
 
 /**
  * Stores the idempotency keys of requests that have published, with their results, for an hour. If memory is short, the
- * oldest give way earlier.
+ * oldest give way earlier. Of a session's keys that are whole numbers, only the newest are stored: the older ones are
+ * refused, so they are safe without memory.
  *
  * <p>At feature level 11, each session stores its own newest keys in {@link AnsweredKeys}, whatever their age. Those
  * stay there until the session ends, or until a publish would be refused because of them.
@@ -33,6 +37,9 @@ final class PublishKeys implements StateSection {
     /** The memory of a key and its result, without the texts. */
     private static final int KEY = 180;
 
+    /** The memory of a session's list of numbers. */
+    private static final int NUMBERS = 160;
+
     /** How many keys one decree forgets for their age, more than it adds. */
     private static final int EXPIRED_AT_ONCE = 64;
 
@@ -41,6 +48,9 @@ final class PublishKeys implements StateSection {
 
     /** The oldest first. */
     private final SequencedMap<Key, Use> keys = new LinkedHashMap<>();
+
+    /** Those of the keys that are numbers of a session, by its id; the oldest first. */
+    private final Map<String, Deque<Key>> numbers = new TreeMap<>();
 
     /** The sessions that have keys of level 11, by the position at which they were opened. */
     private final NavigableMap<Position, SessionEntry> withOwnKeys = new TreeMap<>();
@@ -54,6 +64,10 @@ final class PublishKeys implements StateSection {
     record Key(String scope, String text) implements Comparable<Key> {
 
         private static final Comparator<Key> ORDER = Comparator.comparing(Key::text).thenComparing(Key::scope);
+
+        boolean isNumberOfSession() {
+            return AnsweredKeys.isNumber(text) && scope.contains("@");
+        }
 
         long size(TopicName topic) {
             return KEY + StateMeter.sizeOfName(scope) + Counting.sizeOf(text) + StateMeter.sizeOfName(topic.text());
@@ -84,13 +98,18 @@ final class PublishKeys implements StateSection {
 
     /** Returns how many bytes a new key needs before its events are accepted. Level 11 does not ask for them. */
     long growth(Key key, TopicName topic) {
-        return meter.rules().includes(Rules.LEVEL_12) ? key.size(topic) : 0;
+        long bytes = key.size(topic) + (key.isNumberOfSession() ? NUMBERS : 0);
+        return meter.rules().includes(Rules.LEVEL_12) ? bytes : 0;
     }
 
     /** Stores a key that is not stored yet, for a request of this session. */
     void remember(Key key, Answered answered, SessionEntry session, Instant now) {
         if (meter.rules().includes(Rules.LEVEL_12)) {
             put(key, new Use(answered, now));
+            Deque<Key> own = numbers.get(key.scope());
+            if (own != null && own.size() > sessions.quotas().events().keys()) {
+                forget(own.getFirst());
+            }
         } else {
             session.keys().remember(key.text(), answered);
             index(session);
@@ -100,6 +119,10 @@ final class PublishKeys implements StateSection {
     private void put(Key key, Use use) {
         keys.put(key, use);
         meter.addKeys(key.size(use.answered().topic()));
+        if (key.isNumberOfSession()) {
+            meter.addKeys(numbers.containsKey(key.scope()) ? 0 : NUMBERS);
+            numbers.computeIfAbsent(key.scope(), first -> new ArrayDeque<>()).add(key);
+        }
     }
 
     /** Notes a session if it has keys of level 11. */
@@ -146,7 +169,15 @@ final class PublishKeys implements StateSection {
 
     private void forget(Key key) {
         meter.addKeys(-key.size(Objects.requireNonNull(keys.remove(key)).answered().topic()));
-        sessions.findProcess(key.scope()).ifPresent(session -> session.keys().forgotten(key.text()));
+        if (key.isNumberOfSession()) {
+            sessions.findProcess(key.scope()).ifPresent(session -> session.keys().forgotten(key.text()));
+            Deque<Key> own = Objects.requireNonNull(numbers.get(key.scope()));
+            own.remove(key);
+            if (own.isEmpty()) {
+                numbers.remove(key.scope());
+                meter.addKeys(-NUMBERS);
+            }
+        }
     }
 
     @Override
@@ -156,7 +187,8 @@ final class PublishKeys implements StateSection {
 
     @Override
     public long bytes() {
-        return keys.entrySet().stream().mapToLong(use -> use.getKey().size(use.getValue().answered().topic())).sum();
+        return (long) NUMBERS * numbers.size()
+                + keys.entrySet().stream().mapToLong(use -> use.getKey().size(use.getValue().answered().topic())).sum();
     }
 
     @Override

@@ -58,6 +58,15 @@ class EventInvariantsTest {
         check();
     }
 
+    @Test
+    void anUnreadEventThatIsTrimmedRings() {
+        var entry = new TopicEntry(ORDERS, 0, meter);
+        entry.add(publish(processes.stamp("p@1", CausalContext.EMPTY)));
+        entry.hold(Optional.of(new UnreadEvents.Hold(0, 0)));
+
+        rings(StateInvariant.UNREAD_KEPT, entry::takeFirst);
+    }
+
     /** SEQUENCE_GAPLESS. */
     @Test
     void anEventThatIsNumberedAgainOrWithAGapRings() {

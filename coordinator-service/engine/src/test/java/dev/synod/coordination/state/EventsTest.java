@@ -358,8 +358,7 @@ class EventsTest {
         }
 
         @Test
-        void atLevel11OnlyTheNewestAreKeptAndNumbersAreNeverUsedAgain() {
-            play.rules = Rules.LEVEL_11;
+        void thatAreNumbersAreNeverUsedAgainOnceForgotten() {
             publish("7", "1");
             publish("8", "1");
             publish("9", "1");

@@ -43,6 +43,8 @@ final class NaiveEvents {
     /** By the session or topic, and the key. No walk lasts for the hour after which they are forgotten. */
     private final Map<List<Object>, AnAnswer> answers = new LinkedHashMap<>();
 
+    private final Map<Object, Long> largestForgotten = new LinkedHashMap<>();
+
     /** By the session and the lane. */
     private final Map<List<Object>, AnAnswer> lanes = new LinkedHashMap<>();
 
@@ -333,8 +335,14 @@ final class NaiveEvents {
     }
 
     private Optional<Outcome> again(Command.Publish asked, Object scope, String key) {
+        boolean isForgotten = isNumber(key) && Long.parseLong(key) <= largestForgotten.getOrDefault(scope, 0L);
         return Optional.ofNullable(answers.get(List.of(scope, key)))
-                .map(answer -> repeat(answer, asked, new Outcome.KeyReused(key)));
+                .map(answer -> repeat(answer, asked, new Outcome.KeyReused(key)))
+                .or(() -> isForgotten ? Optional.of(new Outcome.KeyForgotten(key)) : Optional.empty());
+    }
+
+    private static boolean isNumber(Object key) {
+        return key.toString().matches("[1-9][0-9]*");
     }
 
     private Outcome repeat(AnAnswer answer, Command.Publish asked, Outcome ifOther) {
@@ -448,5 +456,12 @@ final class NaiveEvents {
 
     private void remember(Command.Publish asked, String key, List<StampedEvent> events) {
         answers.put(List.of(asked.session(), key), answer(0, asked, events));
+        var numbers = answers.keySet().stream()
+                .filter(its -> its.getFirst().equals(asked.session()) && isNumber(its.getLast()))
+                .toList();
+        if (numbers.size() > quotas.events().keys()) {
+            answers.remove(numbers.getFirst());
+            largestForgotten.merge(asked.session(), Long.parseLong(numbers.getFirst().getLast().toString()), Math::max);
+        }
     }
 }

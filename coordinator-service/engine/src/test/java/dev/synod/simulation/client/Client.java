@@ -93,6 +93,11 @@ final class Client {
         return world.scene().seed() % 5 == 3 ? "-".repeat(190) : "";
     }
 
+    /** Whether it numbers requests to publish, and says if its cursor holds. Clients do in a quarter of the runs. */
+    boolean usesNumbers() {
+        return List.of(0L, 8L, 10L).contains(world.scene().seed() % 12);
+    }
+
     World world() {
         return world;
     }

@@ -46,6 +46,7 @@ public final class Crowd {
     private static final int BURST = 70;
 
     private final List<Client> clients = new ArrayList<>();
+    private final SharedOutbox outbox = new SharedOutbox(TOPICS[0]);
 
     public Crowd(World world, History history, int size) {
         for (int number = 1; number <= size; number++) {
@@ -89,7 +90,9 @@ public final class Crowd {
     private Client.Activity ofManyThings(Client client) {
         Chance chance = client.chance();
         int drawn = chance.below(100);
-        if (drawn < 30) {
+        if (drawn < 10 && client.usesNumbers()) {
+            return done -> outbox.send(client, done);
+        } else if (drawn < 30) {
             return new PublishUser(client, chance.pick(TOPICS));
         } else if (drawn < 46) {
             return new ReadUser(client, chance.pick(TOPICS));

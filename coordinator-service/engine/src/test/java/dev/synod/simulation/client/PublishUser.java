@@ -7,6 +7,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.SessionId;
@@ -18,10 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Publishes once, whatever becomes of the answers: the same request with the same key until it is answered, and now and
- * then once more. No two clients, and no two requests of one, ever say the same.
+ * Publishes once, whatever becomes of the answers: the same request with the same key or number until it is answered, and
+ * now and then once more. No two clients, and no two requests of one, ever say the same.
  */
 final class PublishUser implements Client.Activity {
 
@@ -31,14 +33,26 @@ final class PublishUser implements Client.Activity {
     private final Chance chance;
     private final SessionId session;
     private final Command.Publish publish;
+    private final Optional<PublishId> id;
     private Runnable done = () -> {};
 
     PublishUser(Client client, TopicName topic) {
         this.client = client;
         this.chance = client.chance();
         this.session = client.keeper().tenancy().orElseThrow().session();
-        Optional<String> key = chance.happens(0.9) ? Optional.of(newKey(client)) : Optional.empty();
-        this.publish = new Command.Publish(session, topic, drafts(), key);
+        id = client.usesNumbers() && chance.happens(0.5)
+                ? Optional.of(new PublishId.InLane(chance.below(2), client.newKey()))
+                : Optional.empty();
+        Optional<String> key = id.isEmpty() && chance.happens(0.9) ? Optional.of(newKey(client)) : Optional.empty();
+        this.publish = new Command.Publish(session, topic, drafts(client, this::causes), key);
+    }
+
+    private Command identified(Command.Publish events) {
+        return id.<Command>map(its -> new Command.PublishOnce(events, its)).orElse(events);
+    }
+
+    private boolean mayRepeat() {
+        return id.isPresent() || publish.key().isPresent();
     }
 
     private static String newKey(Client client) {
@@ -46,18 +60,18 @@ final class PublishUser implements Client.Activity {
         return client.chance().happens(0.7) ? Integer.toString(number) : "key-" + number;
     }
 
-    private List<EventDraft> drafts() {
+    /** Returns events that nobody has said before. */
+    static List<EventDraft> drafts(Client client, Supplier<List<EventId>> causes) {
         List<EventDraft> drafts = new ArrayList<>();
-        for (int left = chance.pick(1, 1, 1, 2, 3, 8); left > 0; left--) {
-            drafts.add(draft(causes()));
+        for (int left = client.chance().pick(1, 1, 1, 2, 3, 8); left > 0; left--) {
+            drafts.add(draft(client, causes.get()));
         }
         return drafts;
     }
 
-    private EventDraft draft(List<EventId> causes) {
-        return new EventDraft(
-                "said", Optional.of("k" + chance.below(3)), EventContent.Json.of("\"" + client.newName() + "\""),
-                        causes);
+    private static EventDraft draft(Client client, List<EventId> causes) {
+        var key = Optional.of("k" + client.chance().below(3));
+        return new EventDraft("said", key, EventContent.Json.of("\"" + client.newName() + "\""), causes);
     }
 
     /** Events that it has read. Those may be trimmed since, and then the session may not know of them. */
@@ -73,12 +87,12 @@ final class PublishUser implements Client.Activity {
         if (chance.happens(0.04)) {
             pretend();
         } else {
-            publish(publish.key().isPresent() ? TRIES : 1);
+            publish(mayRepeat() ? TRIES : 1);
         }
     }
 
     private void publish(int tries) {
-        client.ask(client.toDo(publish), reply -> {
+        client.ask(client.toDo(identified(publish)), reply -> {
             if (reply instanceof Reply.Told<Outcome>(Answer.Done<Outcome> answer)) {
                 came(answer);
             } else if (tries > 1) {
@@ -98,13 +112,13 @@ final class PublishUser implements Client.Activity {
             if (answer.position().isAfter(events.get(0).position())) {
                 client.world().marks().reached(Mark.PUBLISHED_BEFORE);
             }
-            if (publish.key().isPresent() && chance.happens(0.15)) {
+            if (mayRepeat() && chance.happens(0.15)) {
                 onceMore();
                 return;
             }
         } else if (answer.value() instanceof Outcome.NoSuchEvent) {
             client.world().marks().reached(Mark.CAUSE_UNKNOWN);
-        } else if (answer.value() instanceof Outcome.KeyForgotten) {
+        } else if (answer.value() instanceof Outcome.PublishedBefore) {
             client.world().marks().reached(Mark.KEY_FORGOTTEN);
         }
         done.run();
@@ -113,13 +127,13 @@ final class PublishUser implements Client.Activity {
     /** The same some time later, or something else under the same key. */
     private void onceMore() {
         boolean same = chance.happens(0.7);
-        Command again = same
+        Command again = identified(same
                 ? publish
-                : new Command.Publish(session, publish.topic(), List.of(draft(List.of())), publish.key());
+                : new Command.Publish(session, publish.topic(), List.of(draft(client, List.of())), publish.key()));
         client.sleep(chance.around(100_000_000), () -> client.insist(() -> client.toDo(again), 1, outcome -> {
             if (outcome.isPresent() && outcome.get() instanceof Outcome.KeyReused) {
                 client.world().marks().reached(Mark.KEY_REUSED);
-            } else if (outcome.isPresent() && outcome.get() instanceof Outcome.KeyForgotten) {
+            } else if (outcome.isPresent() && outcome.get() instanceof Outcome.PublishedBefore) {
                 client.world().marks().reached(Mark.KEY_FORGOTTEN);
             }
             done.run();

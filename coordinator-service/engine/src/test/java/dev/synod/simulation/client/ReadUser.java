@@ -94,9 +94,8 @@ final class ReadUser implements Client.Activity {
         ConsumerName consumer = new ConsumerName("reader");
         long wanted = sequence + chance.pick(0, 0, 0, -3, 1_000);
         Command.Rewind rewind = chance.happens(0.2) ? Command.Rewind.ALLOWED : Command.Rewind.IGNORED;
-        Command command = chance.happens(0.05)
-                ? new Command.ForgetCursor(topic, consumer)
-                : new Command.PutCursor(topic, consumer, Math.max(0, wanted), rewind);
+        var put = new Command.PutCursor(topic, consumer, Math.max(0, wanted), rewind);
+        Command command = chance.happens(0.05) ? new Command.ForgetCursor(topic, consumer) : sayingIfItHolds(put);
         client.insist(() -> client.toDo(command), 3, outcome -> {
             if (outcome.isPresent() && outcome.get() instanceof Outcome.BeyondLast) {
                 client.world().marks().reached(Mark.CURSOR_BEYOND);
@@ -107,6 +106,13 @@ final class ReadUser implements Client.Activity {
             }
             client.ask(Looking.cursor(topic, consumer, client.patience()), reply -> done.run());
         });
+    }
+
+    private Command sayingIfItHolds(Command.PutCursor put) {
+        return client.usesNumbers() && chance.happens(0.5)
+                ? new Command.SetCursor(
+                        put, Optional.of(chance.happens(0.6)), Optional.empty(), Optional.empty(), Optional.empty())
+                : put;
     }
 
     /** What its session knows is more than what it has read: that comes with locks, and with lost answers. */

@@ -28,6 +28,8 @@ public enum Law {
             + " so of concurrent ones only if a floor covers the earlier"),
     CLOCK_CONDITION("an event's Lamport time is above those of all that it knows of"),
     EVENTS_KEPT("an acknowledged event stands at one place, for all who read, until it is trimmed; none is invented"),
+    STORED_ONCE("an event is stored once, however often and by whomever its request is repeated"),
+    UNREAD_KEPT("no event is trimmed that a cursor holds and has not passed"),
     SEQUENCE_GAPLESS("the events of a topic are numbered without a gap"),
     ALL_OR_NONE("a hold of several locks has all of them by one decree, or none"),
     NO_DEADLOCK("holds do not wait for each other in a circle"),

@@ -9,8 +9,10 @@ import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.name.SourceName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
@@ -84,6 +86,27 @@ final class EventLies {
                 new Command.Publish(publish.session(), publish.topic(), publish.drafts(), Optional.empty());
             case Command other -> other;
         };
+    }
+
+    /** A number is remembered only in the session, so another sender's repetition is stored again. */
+    static Wiring forgetsSources(long seed) {
+        return asking(command -> command instanceof Command.PublishOnce(var publish, PublishId.OfSource id)
+                ? new Command.PublishOnce(publish, new PublishId.OfSource(
+                        new SourceName("of-" + publish.session().opened()), id.number(), id.mark()))
+                : command);
+    }
+
+    /** A lane's number is left out: each try publishes. */
+    static Wiring forgetsLanes(long seed) {
+        return asking(command ->
+                command instanceof Command.PublishOnce(var publish, PublishId.InLane id) ? publish : command);
+    }
+
+    /** No cursor holds its unread events. */
+    static Wiring trimsUnread(long seed) {
+        return asking(command -> command instanceof Command.PutCursor put
+                ? new Command.SetCursor(put, Optional.of(false), Optional.empty(), Optional.empty(), Optional.empty())
+                : command);
     }
 
     // ---- what clients are told

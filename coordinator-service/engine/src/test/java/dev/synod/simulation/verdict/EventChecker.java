@@ -1,6 +1,7 @@
 package dev.synod.simulation.verdict;
 
 import dev.synod.coordination.Command;
+import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.StampedEvent;
@@ -15,17 +16,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Looks at nothing but what clients were shown: an event that was acknowledged is there for all who read later, always
  * the same and at the same place, until it is trimmed; and nothing is there, or there twice, that nobody asked for
- * so. Laws: EVENTS_KEPT, SEQUENCE_GAPLESS.
+ * so. Laws: EVENTS_KEPT, STORED_ONCE, SEQUENCE_GAPLESS.
  */
 final class EventChecker {
 
     private final Map<EventId, StampedEvent> byId = new HashMap<>();
-    private final Map<List<Object>, EventId> byData = new HashMap<>();
+    private final Map<EventContent, EventId> byData = new HashMap<>();
+    private final Map<List<EventDraft>, Long> batches = new HashMap<>();
     private final Map<List<Object>, Command.Publish> asked = new HashMap<>();
     private final Map<TopicName, NavigableMap<Long, StampedEvent>> acknowledged = new HashMap<>();
     private final Map<TopicName, NavigableMap<Long, StampedEvent>> shown = new HashMap<>();
@@ -39,6 +42,11 @@ final class EventChecker {
             }
             if (operation.result().get() instanceof Result.Came(Outcome.Published(List<StampedEvent> events))) {
                 events.forEach(event -> acknowledged(event, operation));
+            } else if (operation.result().get() instanceof Result.Came(Outcome.BatchStored stored)) {
+                Long before = batches.put(operation.meant().flatMap(EventChecker::events).orElseThrow().drafts(),
+                        stored.first());
+                Law.STORED_ONCE.check(
+                        before == null || before == stored.first(), () -> operation + ", and also from " + before);
             } else if (operation.result().get() instanceof SawEvents) {
                 pages.add(operation);
             }
@@ -51,9 +59,17 @@ final class EventChecker {
     }
 
     private void noteAsked(Command command) {
-        if (command instanceof Command.Publish publish) {
-            publish.drafts().forEach(draft -> asked.put(said(publish, draft), publish));
-        }
+        events(command).ifPresent(publish ->
+                publish.drafts().forEach(draft -> asked.put(said(publish, draft), publish)));
+    }
+
+    /** Returns what a command wants to publish. */
+    static Optional<Command.Publish> events(Command command) {
+        return switch (command) {
+            case Command.Publish publish -> Optional.of(publish);
+            case Command.PublishOnce once -> Optional.of(once.publish());
+            case Command other -> Optional.empty();
+        };
     }
 
     /** All that a client says: no two events say the same. */
@@ -81,8 +97,8 @@ final class EventChecker {
                 () -> event + " where " + there + " was shown before, in " + operation);
         if (!event.topic().isReserved()) {
             Law.EVENTS_KEPT.check(asked.containsKey(said(event)), () -> "nobody published " + event);
-            EventId first = byData.putIfAbsent(said(event), event.id());
-            Law.EVENTS_KEPT.check(
+            EventId first = byData.putIfAbsent(event.content(), event.id());
+            Law.STORED_ONCE.check(
                     first == null || first.equals(event.id()), () -> "published once: " + event + " and " + first);
         }
     }

@@ -9,6 +9,7 @@ import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.PublishId;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.StampedEvent;
@@ -19,6 +20,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.SourceName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.simulation.history.Mind;
 import dev.synod.simulation.history.Mind.Knowledge;
@@ -59,6 +61,7 @@ final class Happenings {
     private final Map<String, NavigableMap<Long, Past>> versions = new HashMap<>();
     /** What the session that a command named knew after it, by position. */
     private final Map<Long, Past> answers = new HashMap<>();
+    private final Map<SourceName, Past> ofSources = new HashMap<>();
     private final Map<Record, Past> left = new HashMap<>();
     private final Map<Record, Map<List<Object>, String>> having = new HashMap<>();
     private final Map<String, Long> retired = new HashMap<>();
@@ -148,6 +151,7 @@ final class Happenings {
                 switch (command) {
                     case Command.CloseSession close -> Optional.of(close.session());
                     case Command.Publish publish -> Optional.of(publish.session());
+                    case Command.PublishOnce once -> Optional.of(once.publish().session());
                     case Command.ClaimRun claim -> Optional.of(claim.session());
                     case Command.FinishRun finish -> state.run(finish.job(), finish.firing())
                             .filter(run -> run.state() instanceof RunView.State.Claimed)
@@ -242,7 +246,7 @@ final class Happenings {
             named.ifPresent(session -> growing(session).add(told));
         }
         replayed.outcome().ifPresent(outcome -> {
-            published(command, outcome, position);
+            published(command, outcome, replayed.state());
             if (named.isEmpty() && outcome instanceof Outcome.SessionOpened(SessionView before)) {
                 named = Optional.of(before.id().toString());
             }
@@ -283,12 +287,28 @@ final class Happenings {
         return owner instanceof Owner.OwnSession own ? Optional.of(own.process()) : Optional.empty();
     }
 
-    private void published(Command command, Outcome outcome, Position position) {
-        if (!(command instanceof Command.Publish asked)
-                || !(outcome instanceof Outcome.Published(List<StampedEvent> events))
-                || !events.get(0).position().equals(position)) {
-            return;
+    private void published(Command command, Outcome outcome, CoordinationState state) {
+        if (command instanceof Command.PublishOnce(var asked, PublishId.OfSource id)) {
+            sent(asked, id.source(), outcome, state);
+        } else if (outcome instanceof Outcome.Published(var events)
+                && events.getFirst().position().equals(state.applied())) {
+            published(EventChecker.events(command).orElseThrow(), events);
         }
+    }
+
+    /** Who sends for a source knows its earlier batches. Events that their own decree has trimmed are left out. */
+    private void sent(Command.Publish asked, SourceName source, Outcome outcome, CoordinationState state) {
+        String session = asked.session().toString();
+        if (outcome instanceof Outcome.BatchStored || outcome instanceof Outcome.NumberPassed) {
+            growing(session).add(ofSources.getOrDefault(source, new Past()));
+        }
+        if (outcome instanceof Outcome.BatchStored stored && !stored.isRepeated()) {
+            published(asked, state.topics().events(asked.topic(), stored.first() - 1, asked.drafts().size()));
+            ofSources.put(source, pastOf(session).copy());
+        }
+    }
+
+    private void published(Command.Publish asked, List<StampedEvent> events) {
         Past past = growing(asked.session().toString());
         for (int i = 0; i < events.size(); i++) {
             EventDraft draft = asked.drafts().get(i);

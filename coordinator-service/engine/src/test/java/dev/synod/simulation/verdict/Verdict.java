@@ -36,6 +36,7 @@ public final class Verdict {
         TogetherChecker.check(operations);
         new CausalChecker(Happenings.of(chronicle, operations, marks), marks).check(operations);
         new EventChecker().check(operations);
+        new UnreadChecker(operations, marks).check(chronicle);
         new ReplayChecker(operations).check(chronicle);
         SessionChecker sessions = new SessionChecker(clocks.fastest(), operations, marks);
         DeadSessionChecker dead = new DeadSessionChecker(clocks.slowest(), handOvers, operations);

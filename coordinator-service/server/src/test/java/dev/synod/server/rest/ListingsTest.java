@@ -89,7 +89,8 @@ class ListingsTest {
         assertThat(first("jobs", "run").path("job").asString()).isEqualTo(prefix + "a");
         http.put("/v1/elections/" + prefix + "e/candidates/c", "{\"session\":\"" + session + "\"}").is(200);
         assertThat(first("elections", "changed").path("election").asString()).isEqualTo(prefix + "e");
-        assertThat(first("topics", "events").path("topic").asString()).startsWith("synod.");
+        var lasts = http.get("/v1/topics?sort=events").json().findValues("lastSequence");
+        assertThat(lasts.stream().map(last -> -last.asLong()).toList()).hasSizeGreaterThan(1).isSorted();
     }
 
     private JsonNode first(String listing, String sort) {

@@ -25,8 +25,10 @@ import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.api.Vacancy;
 import dev.synod.api.Waits;
+import dev.synod.api.event.BatchReceipt;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
+import dev.synod.api.event.CursorPage;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
 import dev.synod.api.event.EventRelation;
@@ -103,6 +105,8 @@ class OpenApiTest {
                     EventPage.class,
                     TopicPage.class,
                     CursorList.class,
+                    CursorPage.class,
+                    BatchReceipt.class,
                     Neighbours.class,
                     EventRelation.class,
                     Cursor.class)
