@@ -335,10 +335,11 @@ class CausalListenerTest {
     void whoseEventsWereTrimmedGoesOnOrWaitsAsItSays() {
         try (var town = new Town(CLUSTER)) {
             var session = town.session("a");
-            town.starts("one").close();
             for (int batch = 0; batch < 21; batch++) {
                 town.publish(session, 500);
             }
+            town.moveCursor("ledger", 0);
+            town.moveCursor("auditor", 0);
 
             var two = town.starts("two", event -> {
                 if (event.sequence() > 501) {

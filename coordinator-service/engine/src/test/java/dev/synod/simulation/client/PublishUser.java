@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Publishes once, whatever becomes of the answers: the same request with the same key or number until it is answered, and
- * now and then once more. No two clients, and no two requests of one, ever say the same.
+ * Publishes once, whatever becomes of the answers: the same request with the same key or number until it is answered,
+ * and now and then once more. No two clients, and no two requests of one, ever say the same.
  */
 final class PublishUser implements Client.Activity {
 
