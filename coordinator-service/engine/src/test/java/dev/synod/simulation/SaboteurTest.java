@@ -79,7 +79,8 @@ class SaboteurTest {
             case ASKS_TWICE, CLIENTS_COUNT_TOO_SLOWLY, DENIES_WHAT_HAPPENED, OBSERVERS_ASK_NOBODY -> 4;
             case RUNS_TWICE, INVENTS_EVENTS, LOSES_EVENTS -> 4;
             case ACCEPTS_BELOW_ITS_PROMISE, REOPENS_ITS_BALLOT -> 6;
-            case FORGETS_LANES, FORGETS_SOURCES -> 8;
+            case FORGETS_SOURCES -> 8;
+            case FORGETS_LANES -> 10;
             case HIDES_HOLDERS -> 13;
             case SHOWS_TWO_HOLDERS -> 16;
             case TAKES_ASKED_FOR_PROMISED -> 39;

@@ -52,11 +52,9 @@ class EveryFieldTest {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
-        likeness.values().forEach((field, values) -> {
-            if (!values.contains("") && !EMPTY_IN_EVENTS.contains(field)) {
-                assertThat(values).as("values of " + field).hasSizeGreaterThan(1);
-            }
-        });
+        assertThat(likeness.values().entrySet())
+                .filteredOn(field -> !field.getValue().contains("") && !EMPTY_IN_EVENTS.contains(field.getKey()))
+                .allSatisfy(field -> assertThat(field.getValue()).as(field.getKey()).hasSizeGreaterThan(1));
         assertThat(likeness.values()).hasSizeGreaterThan(60);
         assertThat(likeness.values().keySet()).containsAll(Likeness.UNORDERED);
         assertThat(likeness.notCompared()).isEqualTo(new TreeSet<>(Likeness.REPRESENTATION));
