@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A cursor keeps its unread events, and only its own topic pays for that. */
@@ -78,7 +79,7 @@ class UnreadEventsTest {
         var batch = events(shop, "orders", 500, "x".repeat(2_000));
         Function<Integer, Outcome> send = number ->
                 play.say(new Command.PublishOnce(batch, new PublishId.OfSource(new SourceName("db"), number, "m")));
-        List.of(1, 2, 3).forEach(send::apply);
+        assertThat(Stream.of(1, 2, 3).map(send)).hasOnlyElementsOfType(Outcome.BatchStored.class);
 
         assertThat(send.apply(4)).isInstanceOf(Outcome.TopicFull.class);
         assertThat(send.apply(3)).isEqualTo(new Outcome.BatchStored(1_001, 1_500, true));

@@ -69,7 +69,7 @@ final class UnreadChecker {
         var topics = replayed.state().topics();
         TopicView topic = topics.seen(cursor.topic());
         Law.UNREAD_KEPT.check(
-                topic.first() <= Math.max(reading.sequence() + 1, firsts.get(cursor.topic())),
+                topic.first() <= Math.max(reading.sequence() + 1, firsts.getOrDefault(cursor.topic(), 0L)),
                 () -> topic + " after " + replayed.entry().position() + ", with " + cursor + " at " + reading);
         if (topics.archived().isEmpty() && topic.events() > topics.window().events()) {
             marks.reached(Mark.CURSOR_HELD_EVENTS);
