@@ -23,14 +23,17 @@ public record BatchRequest(
         Optional<List<@Nullable Item>> events) {
 
     /** Creates a request with all of its fields. */
-    public static BatchRequest of(String session, String source, long number, String mark, List<Item> events) {
+    public static BatchRequest of(String session, Id id, List<Item> events) {
         return new BatchRequest(
                 Optional.of(session),
-                Optional.of(source),
-                Optional.of(number),
-                Optional.of(mark),
+                Optional.of(id.source()),
+                Optional.of(id.number()),
+                Optional.of(id.mark()),
                 Optional.of(new ArrayList<@Nullable Item>(events)));
     }
+
+    /** The fields that identify a batch in its topic. */
+    public record Id(String source, long number, String mark) {}
 
     /** An event of a batch. The fields are those of {@link PublishRequest}. */
     public record Item(Optional<String> type, Optional<String> key, @Nullable Object data) {

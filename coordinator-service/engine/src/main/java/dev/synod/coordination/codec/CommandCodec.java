@@ -251,11 +251,7 @@ public final class CommandCodec {
             case NOTE_ADMIN_REQUEST -> new NoteAdminRequest(Parts.adminRequest(in));
             case FORCED -> new Forced(in.text(), in.optional(Reader::text), within(FORCED, in));
             case BY_CALLER ->
-                new ByCaller(
-                        in.text(),
-                        in.optional(Reader::text),
-                        in.optional(Parts::session),
-                        within(BY_CALLER, in));
+                new ByCaller(in.text(), in.optional(Reader::text), in.optional(Parts::session), within(BY_CALLER, in));
             default -> throw new IllegalArgumentException("no command has the number " + kind);
         };
     }

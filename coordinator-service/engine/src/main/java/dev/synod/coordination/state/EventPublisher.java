@@ -21,7 +21,6 @@ import dev.synod.coordination.event.TopicTable;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.AnsweredKeys.Answered;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Publishes the events of sessions, each request at most once. */
@@ -179,7 +179,7 @@ final class EventPublisher {
 
     private Outcome withKey(PublishKeys.Key key, Command.Publish asked, SessionEntry session, Transition transition) {
         long print = print(asked.drafts());
-        Optional<Outcome> before = again(key, asked.topic(), print, session, transition);
+        Optional<Outcome> before = again(key, first -> first.isOf(asked.topic(), print), session, transition);
         if (before.isPresent()) {
             return before.get();
         }
@@ -204,7 +204,7 @@ final class EventPublisher {
                 return new Outcome.KeyReused(key.text());
             }
             Optional<Outcome> before = twin == null
-                    ? again(key, asked.topic(), print(List.of(draft)), session, transition)
+                    ? again(key, first -> first.isOf(asked.topic(), print(List.of(draft))), session, transition)
                     : Optional.empty();
             if (before.isEmpty()) {
                 fresh.put(key.text(), draft);
@@ -251,7 +251,7 @@ final class EventPublisher {
 
     /** Returns the earlier result for a key; empty if the key is new. */
     private Optional<Outcome> again(
-            PublishKeys.Key key, TopicName topic, long print, SessionEntry session, Transition transition) {
+            PublishKeys.Key key, Predicate<Answered> isSame, SessionEntry session, Transition transition) {
         boolean isOfSession = key.scope().equals(session.process());
         Optional<Answered> answered = keys.recall(key, transition.at())
                 .or(() -> isOfSession ? session.keys().find(key.text()) : Optional.empty());
@@ -260,7 +260,7 @@ final class EventPublisher {
                     ? Optional.of(new Outcome.KeyForgotten(key.text()))
                     : Optional.empty();
         }
-        if (!answered.get().isOf(topic, print)) {
+        if (!isSame.test(answered.get())) {
             return Optional.of(new Outcome.KeyReused(key.text()));
         }
         Outcome outcome = repeated(answered.get());

@@ -17,6 +17,9 @@ public final class CursorProblems {
     /** A listener of a quiet topic is behind if an event has waited for so long. */
     private static final Duration LONG = Duration.ofMinutes(15);
 
+    /** The only error: the others are warnings. */
+    private static final String FULL = "topic-full";
+
     private CursorProblems() {}
 
     /** @param hasArchive whether readers get trimmed events from an archive */
@@ -31,11 +34,11 @@ public final class CursorProblems {
         var unread = cursor.unread();
         String failure = cursor.failing().map(failing -> describe(failing, viewer)).orElse("");
         if (unread.fillsPart()) {
-            return item("topic-full", Severity.error, describeFull(cursor) + failure, remedy(cursor), cursor);
+            return item(FULL, describeFull(cursor) + failure, remedy(cursor), cursor);
         }
         if (cursor.failing().isPresent()) {
             String text = describe(cursor, viewer) + failure;
-            return item("listener-failing", Severity.warning, text, remedy(cursor), cursor);
+            return item("listener-failing", text, remedy(cursor), cursor);
         }
         // A listener that has named its store and holds nothing skips what is trimmed.
         boolean mayLose = cursor.topic().isReserved() || (cursor.store().isPresent() && !cursor.holds());
@@ -44,7 +47,7 @@ public final class CursorProblems {
         }
         boolean isOld = unread.since().filter(at -> Duration.between(at, viewer.now()).compareTo(LONG) > 0).isPresent();
         return cursor.holds() && (unread.usedRatio() >= MUCH || isOld)
-                ? item("listener-behind", Severity.warning, describe(cursor, viewer), remedy(cursor), cursor)
+                ? item("listener-behind", describe(cursor, viewer), remedy(cursor), cursor)
                 : Optional.empty();
     }
 
@@ -52,7 +55,6 @@ public final class CursorProblems {
         long lost = cursor.unread().lost();
         return item(
                 "listener-lost-events",
-                Severity.warning,
                 "Topic " + cursor.topic() + " has deleted " + TimeText.counted(lost, "event") + " that listener "
                         + cursor.consumer() + " has not read.",
                 "To go on without them: " + command("move", cursor) + " " + (cursor.sequence() + lost)
@@ -94,7 +96,8 @@ public final class CursorProblems {
         return "synod listeners " + verb + " " + cursor.topic() + " " + cursor.consumer();
     }
 
-    private static Optional<Item> item(String code, Severity severity, String text, String remedy, CursorView cursor) {
+    private static Optional<Item> item(String code, String text, String remedy, CursorView cursor) {
+        var severity = code.equals(FULL) ? Severity.error : Severity.warning;
         var about = new Subject(Subject.Kind.topic, cursor.topic().text());
         return Optional.of(new Item(code, severity, text, Optional.of(remedy), Optional.of(about)));
     }

@@ -108,20 +108,10 @@ final class NaiveCoordination {
             case Command.LeaveMany leave -> many.leave(leave);
             case Command.OfJob ofJob -> runs.apply(ofJob);
             case Command.UseNames use -> refused(new InSession(use.session())).orElseGet(() -> use(use));
-            case Command.Publish publish -> throw new IllegalArgumentException("for NaiveEvents: " + publish);
-            case Command.PutCursor put -> throw new IllegalArgumentException("for NaiveEvents: " + put);
-            case Command.PublishOnce once -> throw new IllegalArgumentException("for NaiveEvents: " + once);
-            case Command.SetCursor set -> throw new IllegalArgumentException("for NaiveEvents: " + set);
-            case Command.ForgetCursor forget -> throw new IllegalArgumentException("for NaiveEvents: " + forget);
-            case Command.ArchiveReached reached -> throw new IllegalArgumentException("for NaiveEvents: " + reached);
             case Command.SetMemoryLimit set -> done();
-            case Command.DeleteTopic delete -> throw new IllegalArgumentException("for NaiveEvents: " + delete);
-            case Command.KeepEvents keep -> throw new IllegalArgumentException("for NaiveEvents: " + keep);
             case Command.WithSession opening -> open(opening);
-            case Command.WithContext knowing -> throw new IllegalArgumentException("for NaiveEvents: " + knowing);
             case Command.NoteAdminRequest note -> done();
-            case Command.Forced forced -> throw new IllegalArgumentException("for NaiveEvents: " + forced);
-            case Command.ByCaller asked -> throw new IllegalArgumentException("for NaiveEvents: " + asked);
+            default -> throw new IllegalArgumentException("for NaiveEvents: " + command);
         };
     }
 

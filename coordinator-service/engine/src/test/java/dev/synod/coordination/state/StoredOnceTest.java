@@ -132,7 +132,7 @@ class StoredOnceTest {
         }
 
         @Test
-        void theNextBatchComesAfterTheLastWhoeverSendsIt() {
+        void theNextBatchComesAfterTheLastAlsoFromAnotherSession() {
             send(shop, "db", 1, "a");
             send(play.open("relay"), "db", 2, "b");
 

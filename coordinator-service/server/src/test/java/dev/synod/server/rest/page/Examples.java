@@ -292,7 +292,8 @@ final class Examples {
     private static BatchRequest batchRequest() {
         var one = publishRequest();
         var item = new BatchRequest.Item(one.type(), one.key(), one.data());
-        return BatchRequest.of(one.session().orElseThrow(), "outbox-7f3a", 17, "c41d09", List.of(item));
+        var id = new BatchRequest.Id("outbox-7f3a", 17, "c41d09");
+        return BatchRequest.of(one.session().orElseThrow(), id, List.of(item));
     }
 
     private static PublishRequest publishRequest() {
