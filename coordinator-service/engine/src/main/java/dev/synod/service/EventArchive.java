@@ -2,6 +2,7 @@ package dev.synod.service;
 
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import java.util.Collection;
 import java.util.List;
@@ -27,8 +28,11 @@ public interface EventArchive {
     /** Returns the matching events after a sequence, up to the first gap and at most {@code limit}. */
     Page page(TopicName topic, long after, EventFilter filter, int limit);
 
-    /** Returns the matching events after a sequence, oldest first, also beyond gaps. */
-    List<StampedEvent> after(TopicName topic, long sequence, EventFilter filter, int limit);
+    /**
+     * Returns where the session of this process ended; empty if that is not archived. The archive knows it as long as
+     * it has an event of the process.
+     */
+    Optional<Position> end(String process);
 
     /** Returns those of the events that are archived; only the newest if they are very large together. */
     List<StampedEvent> find(Collection<EventId> ids);

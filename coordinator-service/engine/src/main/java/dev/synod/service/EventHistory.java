@@ -9,7 +9,6 @@ import dev.synod.coordination.event.CausalNeighbours;
 import dev.synod.coordination.name.EventId;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.service.RequestContext.Consistency;
@@ -31,9 +30,7 @@ import java.util.Set;
  */
 final class EventHistory {
 
-    private static final TopicName SESSIONS = new TopicName("synod.sessions");
-
-    /** How many archived events are searched for the effects of one event, or for the end of a session. */
+    /** How many archived events are searched for the effects of one event. */
     private static final int LOOKED_AT = 500;
 
     private final NodeClient node;
@@ -115,11 +112,7 @@ final class EventHistory {
     }
 
     private Optional<Position> archivedEnd(StampedEvent event) {
-        var ofProcess = EventFilter.ALL.ofKey(event.id().process());
-        return archive.flatMap(kept -> kept.after(SESSIONS, 0, ofProcess, LOOKED_AT).stream()
-                .filter(change -> !change.type().equals("session.opened"))
-                .map(StampedEvent::position)
-                .findFirst());
+        return archive.flatMap(kept -> kept.end(event.id().process()));
     }
 
     // ---- neighbours

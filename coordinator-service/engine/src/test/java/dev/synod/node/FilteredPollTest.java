@@ -8,6 +8,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.EventId;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.port.Answer;
@@ -131,7 +132,7 @@ class FilteredPollTest {
         }
 
         @Override
-        public List<StampedEvent> after(TopicName topic, long sequence, EventFilter filter, int limit) {
+        public Optional<Position> end(String process) {
             throw new UnsupportedOperationException();
         }
 

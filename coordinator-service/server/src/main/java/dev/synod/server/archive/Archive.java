@@ -3,7 +3,9 @@ package dev.synod.server.archive;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -15,6 +17,11 @@ public final class Archive implements AutoCloseable {
 
     /** Approximate maximum number of events per transaction. */
     public static final int LARGEST = 500;
+
+    static final TopicName SESSIONS = new TopicName("synod.sessions");
+
+    /** Each other event in {@link #SESSIONS} is the end of a session. */
+    static final String OPENED = "session.opened";
 
     private final String cluster;
     private final ArchiveDatabase database;
@@ -83,6 +90,42 @@ public final class Archive implements AutoCloseable {
             }
             return WriteResult.ALL;
         });
+    }
+
+    /** The next topic with archived events, in the database's order of names. */
+    Optional<TopicName> topicAfter(String topic) {
+        return database.read(() -> database.events().topicAfter(cluster, topic)).map(TopicName::new);
+    }
+
+    /**
+     * Deletes up to {@link #LARGEST} events at the beginning of a topic, and returns how many. The topic's newest event
+     * stays: without it, the writer would take the deleted ones for a gap.
+     *
+     * @param before only events that were published earlier
+     * @param through only events up to this sequence
+     */
+    int deleteOldest(TopicName topic, Instant before, long through) {
+        var oldest = database.read(() -> database.events().oldest(cluster, topic.text(), LARGEST + 1));
+        var aged = oldest.stream()
+                .limit(Math.max(0, oldest.size() - 1))
+                .takeWhile(event -> event.getPublishedAt().isBefore(before) && event.getSequence() <= through)
+                .toList();
+        if (aged.isEmpty()) {
+            return 0;
+        }
+        var range = new SequenceRange(
+                cluster, topic.text(), aged.getFirst().getSequence() - 1, aged.getLast().getSequence());
+        return database.write(() -> {
+            if (topic.equals(SESSIONS)) {
+                database.events().keepEnds(range, OPENED);
+            }
+            return database.events().deleteRange(range);
+        });
+    }
+
+    /** Forgets the ends of the sessions whose events have all aged out. Returns how many. */
+    int forgetEndsWithoutEvents() {
+        return database.write(() -> database.events().forgetEndsWithoutEvents(cluster));
     }
 
     /** Returns when all appended events are on disk. */

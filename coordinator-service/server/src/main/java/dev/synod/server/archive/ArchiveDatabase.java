@@ -9,6 +9,7 @@ import dev.synod.server.database.Schema;
 import dev.synod.server.database.SqlStates;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -223,6 +224,54 @@ final class ArchiveDatabase implements AutoCloseable {
                     and n.place.topic = e.place.topic and n.place.sequence = e.place.sequence + 1)
                 order by e.place.cluster, e.place.topic, e.place.sequence limit 1""")
         Optional<Long> beforeGap(SequenceRange of);
+
+        @Query("""
+                select e.place.topic from EventRow e where e.place.cluster = :cluster and e.place.topic > :topic
+                order by e.place.cluster, e.place.topic, e.place.sequence limit 1""")
+        Optional<String> topicAfter(String cluster, String topic);
+
+        @Query("""
+                select e.place.sequence as sequence, e.publishedAt as publishedAt from EventRow e
+                where e.place.cluster = :cluster and e.place.topic = :topic
+                order by e.place.cluster, e.place.topic, e.place.sequence limit :most""")
+        List<Age> oldest(String cluster, String topic, int most);
+
+        @Modifying
+        @Query("""
+                delete from EventRow e
+                where e.place.cluster = :#{#of.cluster} and e.place.topic = :#{#of.topic}
+                and e.place.sequence > :#{#of.after} and e.place.sequence <= :#{#of.through}""")
+        int deleteRange(SequenceRange of);
+
+        /** Notes the ends among these events of sessions, if the session has events in the archive. */
+        @Modifying
+        @NativeQuery("""
+                insert into synod_archive_session_end (cluster, process, position)
+                select e.cluster, e.event_key, min(e.position) from synod_archive_event e
+                where e.cluster = :#{#of.cluster} and e.topic = :#{#of.topic}
+                and e.sequence > :#{#of.after} and e.sequence <= :#{#of.through} and e.type <> :opened
+                and exists (select 1 from synod_archive_event p where p.cluster = e.cluster and p.process = e.event_key)
+                and not exists (select 1 from synod_archive_session_end s
+                    where s.cluster = e.cluster and s.process = e.event_key)
+                group by e.cluster, e.event_key""")
+        void keepEnds(SequenceRange of, String opened);
+
+        @NativeQuery("select position from synod_archive_session_end where cluster = :cluster and process = :process")
+        Optional<Long> end(String cluster, String process);
+
+        @Modifying
+        @NativeQuery("""
+                delete from synod_archive_session_end s where s.cluster = :cluster and not exists
+                (select 1 from synod_archive_event e where e.cluster = s.cluster and e.process = s.process)""")
+        int forgetEndsWithoutEvents(String cluster);
+    }
+
+    /** When an event was published. */
+    interface Age {
+
+        long getSequence();
+
+        Instant getPublishedAt();
     }
 
     /** The database works, but cannot be this cluster's archive. */

@@ -59,6 +59,16 @@ public final class ArchiveReader {
         return database.read(() -> database.events().of(cluster, id.process(), id.number())).map(EventRow::event);
     }
 
+    /** Where the session of a process ended; empty if that is not archived. */
+    public Optional<Position> end(String process) {
+        // In this order, since the event of the end may age out meanwhile.
+        return after(Archive.SESSIONS, 0, EventFilter.ALL.ofKey(process), AT_ONCE).stream()
+                .filter(change -> !change.type().equals(Archive.OPENED))
+                .map(StampedEvent::position)
+                .findFirst()
+                .or(() -> database.read(() -> database.events().end(cluster, process)).map(Position::new));
+    }
+
     /** Events of a topic after a sequence, oldest first. */
     public List<StampedEvent> after(TopicName topic, long sequence, EventFilter query, int limit) {
         Specification<EventRow> later = (row, all, is) -> is.greaterThan(row.get("place").get("sequence"), sequence);
@@ -89,6 +99,10 @@ public final class ArchiveReader {
             return new EventArchive.Page(found, read.through(), Optional.empty());
         }
         long through = database.events().beforeGap(read).orElse(read.after());
+        var first = database.events().firstAfter(cluster, read.topic(), read.after());
+        if (!first.equals(Optional.of(read.after() + 1))) { // the oldest have aged out during the search
+            return new EventArchive.Page(List.of(), read.after(), first);
+        }
         return new EventArchive.Page(
                 found.stream().filter(event -> event.sequence() <= through).toList(),
                 through,

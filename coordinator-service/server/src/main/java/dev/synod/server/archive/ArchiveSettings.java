@@ -10,7 +10,13 @@ import java.util.Optional;
  * @param url JDBC URL
  */
 public record ArchiveSettings(
-        String cluster, Kind kind, String url, Optional<String> username, Optional<String> password) {
+        String cluster,
+        Kind kind,
+        String url,
+        Optional<String> username,
+        Optional<String> password,
+        Retention retention,
+        DiskReserve reserve) {
 
     /** Prefix of the URL of a PostgreSQL database. */
     public static final String POSTGRESQL = "jdbc:postgresql:";
@@ -31,7 +37,9 @@ public record ArchiveSettings(
                 Kind.OWN,
                 "jdbc:h2:file:" + file + ";DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0",
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Retention.DEFAULT,
+                DiskReserve.NONE);
     }
 
     /** An archive in a PostgreSQL database. */
@@ -40,7 +48,15 @@ public record ArchiveSettings(
         if (!url.startsWith(POSTGRESQL)) {
             throw new IllegalArgumentException("the URL of an archive's database begins with " + POSTGRESQL);
         }
-        return new ArchiveSettings(cluster, Kind.SHARED, url, username, password);
+        return new ArchiveSettings(cluster, Kind.SHARED, url, username, password, Retention.DEFAULT, DiskReserve.NONE);
+    }
+
+    public ArchiveSettings with(Retention other) {
+        return new ArchiveSettings(cluster, kind, url, username, password, other, reserve);
+    }
+
+    public ArchiveSettings with(DiskReserve other) {
+        return new ArchiveSettings(cluster, kind, url, username, password, retention, other);
     }
 
     /** The URL without parameters, which may contain a password. */

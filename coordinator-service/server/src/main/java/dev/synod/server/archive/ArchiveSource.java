@@ -2,6 +2,7 @@ package dev.synod.server.archive;
 
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.TopicName;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,9 @@ public interface ArchiveSource {
      * {@code limit}.
      */
     Page after(Position position, int limit);
+
+    /** The sequence that all cursors of a topic have passed; {@link Long#MAX_VALUE} if it has none. */
+    Optional<Long> readByAll(TopicName topic);
 
     /** Empty until this node knows them. */
     Optional<VoterDisks> disks();

@@ -16,7 +16,16 @@ public record ArchiveStatus(
         Duty duty, Position through, long lag, long written, long missed, Optional<Failure> failure) {
 
     /** Why the database is not used, and a sentence that says what to do. */
-    public record Failure(String reason, String remedy) {}
+    public record Failure(Kind kind, String reason, String remedy) {
+
+        /** What keeps the archive from writing. */
+        public enum Kind {
+            /** Its database fails. */
+            DATABASE,
+            /** It leaves the rest of the disk to the journal, and can still be read. */
+            NO_SPACE
+        }
+    }
 
     /** Which node archives. */
     public enum Duty {

@@ -38,6 +38,7 @@ public final class ArchiveWriter implements AutoCloseable {
 
     private final CircuitBreakerArchive archive;
     private final ArchiveSource source;
+    private final ArchivePruner pruner;
     private final Thread thread = Thread.ofPlatform().name("synod-archive").daemon().unstarted(this::run);
 
     /**
@@ -53,6 +54,7 @@ public final class ArchiveWriter implements AutoCloseable {
     private volatile boolean running = true;
     private volatile ArchiveStatus.Duty duty = ArchiveStatus.Duty.ANOTHERS;
     private volatile Position through = Position.ZERO;
+    private volatile Optional<ArchiveStatus.Failure> shortage = Optional.empty();
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong missed = new AtomicLong();
 
@@ -60,6 +62,7 @@ public final class ArchiveWriter implements AutoCloseable {
     public ArchiveWriter(CircuitBreakerArchive archive, ArchiveSource source) {
         this.archive = archive;
         this.source = source;
+        pruner = new ArchivePruner(archive, source);
     }
 
     public void start() {
@@ -73,7 +76,8 @@ public final class ArchiveWriter implements AutoCloseable {
             case OURS -> Math.max(0, source.applied().number() - through.number());
             case ANOTHERS -> 0;
         };
-        return new ArchiveStatus(duty, through, behind, written.get(), missed.get(), archive.failure());
+        var failure = shortage.or(archive::failure);
+        return new ArchiveStatus(duty, through, behind, written.get(), missed.get(), failure);
     }
 
     private void run() {
@@ -119,9 +123,26 @@ public final class ArchiveWriter implements AutoCloseable {
         if (fence.isEmpty()) {
             return false;
         }
-        boolean more = source.applied().isAfter(through) && follow(fence.get(), reached.get());
+        boolean more = false;
+        if (hasSpace()) { // to delete takes space too, since H2 writes each change to a new place
+            more = source.applied().isAfter(through) && follow(fence.get(), reached.get());
+            more |= pruner.step();
+        }
         tell();
         return more;
+    }
+
+    /** Logs one line when the archive stops, and one when it goes on. */
+    private boolean hasSpace() {
+        var now = archive.settings().reserve().shortage(shortage.isPresent());
+        if (now.isPresent() && shortage.isEmpty()) {
+            LOG.warn("archive={} has stopped: {}; events wait in the replicated state. {}",
+                    archive.settings(), now.get().reason(), now.get().remedy());
+        } else if (now.isEmpty() && shortage.isPresent()) {
+            LOG.info("archive={} has space again", archive.settings());
+        }
+        shortage = now;
+        return now.isEmpty();
     }
 
     /** Notices a failover to a standby that lags, before the next events replace those that the state still has. */

@@ -172,11 +172,6 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     }
 
     @Override
-    public List<StampedEvent> after(TopicName topic, long sequence, EventFilter filter, int limit) {
-        return ask(reader -> reader.after(topic, sequence, filter, limit));
-    }
-
-    @Override
     public List<StampedEvent> find(Collection<EventId> ids) {
         return ask(reader -> reader.find(ids), EventSize::ofAll);
     }
@@ -184,6 +179,11 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
     @Override
     public List<StampedEvent> knowing(StampedEvent event, int limit) {
         return ask(reader -> reader.knowing(event, limit), EventSize::ofAll);
+    }
+
+    @Override
+    public Optional<Position> end(String process) {
+        return ask(reader -> reader.end(process));
     }
 
     /** Why the database fails at the moment; empty if it works. */
@@ -229,7 +229,7 @@ public final class CircuitBreakerArchive implements EventArchive, AutoCloseable 
         try {
             return work.get();
         } catch (RuntimeException failed) {
-            failure = Optional.of(new Failure(SqlStates.reason(failed), remedy(failed)));
+            failure = Optional.of(new Failure(Failure.Kind.DATABASE, SqlStates.reason(failed), remedy(failed)));
             throw failed;
         }
     }

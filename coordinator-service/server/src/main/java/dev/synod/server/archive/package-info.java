@@ -1,5 +1,5 @@
 /**
- * The archive: a database with all events, also those that the replicated state has deleted. It is optional.
+ * The archive: a database that keeps events after the replicated state has deleted them. It is optional.
  *
  * <p>Door: {@link dev.synod.server.archive.Archive}. Imports: {@code coordination}'s values, Spring Data.
  *

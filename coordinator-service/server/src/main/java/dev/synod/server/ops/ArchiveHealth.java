@@ -41,8 +41,8 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
         if (status.failure().isPresent()) {
             var failure = status.failure().get();
             return Health.unknown()
-                    .withDetail("reason", "database-fails")
-                    .withDetail("sentence", failing(failure.reason()) + " " + failure.remedy());
+                    .withDetail("reason", isOfSpace(failure) ? "no-space" : "database-fails")
+                    .withDetail("sentence", failing(failure) + " " + failure.remedy());
         }
         if (status.missed() > 0) {
             return Health.unknown().withDetail("reason", "gap").withDetail("sentence", gap(status));
@@ -50,8 +50,13 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
         return Health.up();
     }
 
-    private static String failing(String failure) {
-        return "The archive's database fails (" + failure + "). Events wait in the replicated state. When it is full,"
+    private static boolean isOfSpace(ArchiveStatus.Failure failure) {
+        return failure.kind() == ArchiveStatus.Failure.Kind.NO_SPACE;
+    }
+
+    private static String failing(ArchiveStatus.Failure failure) {
+        var what = isOfSpace(failure) ? "The archive has stopped" : "The archive's database fails";
+        return what + " (" + failure.reason() + "). Events wait in the replicated state. When it is full,"
                 + " publishing is refused. The topics synod.* may lose their oldest events.";
     }
 
@@ -65,7 +70,10 @@ public final class ArchiveHealth implements HealthIndicator, ProblemService.Sour
         var status = archive.get();
         if (status.failure().isPresent()) {
             var failure = status.failure().get();
-            return List.of(problem("archive-fails", failing(failure.reason()), Optional.of(failure.remedy())));
+            var remedy = Optional.of(failure.remedy());
+            return List.of(isOfSpace(failure)
+                    ? problem("archive-stopped", failing(failure), remedy)
+                    : problem("archive-fails", failing(failure), remedy));
         }
         var found = new ArrayList<Item>();
         if (status.lag() > MOST_LAG) {

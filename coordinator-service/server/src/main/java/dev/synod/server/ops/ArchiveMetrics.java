@@ -26,7 +26,7 @@ public final class ArchiveMetrics implements MeterBinder {
                 .baseUnit("slots")
                 .register(registry);
         Gauge.builder("synod.archive.failing", archive, it -> it.get().failure().isPresent() ? 1 : 0)
-                .description("1 while the archive's database fails and writes to it pause")
+                .description("1 while the archive's database fails or its disk lacks space, and writes pause")
                 .register(registry);
         FunctionCounter.builder("synod.archive.events", archive, it -> it.get().written())
                 .description("events archived by this node")

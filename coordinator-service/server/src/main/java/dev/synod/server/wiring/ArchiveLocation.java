@@ -1,16 +1,22 @@
 package dev.synod.server.wiring;
 
 import dev.synod.server.archive.ArchiveSettings;
+import dev.synod.server.archive.DiskReserve;
+import dev.synod.server.archive.Retention;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
-/** Reads where the archive is from the settings. */
+/** Reads from the settings where the archive is, and what it keeps. */
 final class ArchiveLocation {
 
     /** An instance keeps an archive if this is set. */
     static final String URL = "synod.archive.url";
 
     private static final String EXAMPLE = "as in " + ArchiveSettings.POSTGRESQL + "//host:5432/synod";
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofDays(36_500);
 
     private ArchiveLocation() {}
 
@@ -32,7 +38,9 @@ final class ArchiveLocation {
                         URL + " is 'h2', a file on this node that needs no user. Leave out"
                         + " synod.archive.username and .password, or set it to a database, " + EXAMPLE);
             }
-            return Optional.of(ArchiveSettings.embedded(clusterId, directory));
+            return Optional.of(ArchiveSettings.embedded(clusterId, directory)
+                    .with(retention(archive))
+                    .with(reserve(archive, directory)));
         }
         if (!url.startsWith(ArchiveSettings.POSTGRESQL)) {
             throw new InvalidServerSettingException(
@@ -40,7 +48,31 @@ final class ArchiveLocation {
                     + " synod.node.data-dir, or to a PostgreSQL database, " + EXAMPLE
                     + ", or leave it out for no archive");
         }
-        return Optional.of(ArchiveSettings.shared(
-                clusterId, url, Optional.ofNullable(archive.username()), Optional.ofNullable(archive.password())));
+        var shared = ArchiveSettings.shared(
+                clusterId, url, Optional.ofNullable(archive.username()), Optional.ofNullable(archive.password()));
+        return Optional.of(shared.with(retention(archive)));
+    }
+
+    private static Retention retention(SynodServerProperties.Archive archive) {
+        return new Retention(
+                checked("cluster-retention", archive.clusterRetention()),
+                Optional.ofNullable(archive.retention()).map(kept -> checked("retention", kept)));
+    }
+
+    /** Somebody may take 0s for "no limit", and would lose the archive. */
+    private static Duration checked(String setting, Duration kept) {
+        if (kept.compareTo(SHORTEST) < 0 || kept.compareTo(LONGEST) > 0) {
+            throw new InvalidServerSettingException("synod.archive." + setting + " is " + kept
+                    + ". Set it to a time from 1s to 36500d, after which events are deleted, or leave it out");
+        }
+        return kept;
+    }
+
+    private static DiskReserve reserve(SynodServerProperties.Archive archive, Path directory) {
+        if (archive.minFreeSpace().isNegative()) {
+            throw new InvalidServerSettingException(
+                    "synod.archive.min-free-space is " + archive.minFreeSpace() + ". Set it to 0B or more");
+        }
+        return new DiskReserve(archive.minFreeSpace().toBytes(), directory.toFile()::getUsableSpace);
     }
 }

@@ -4,6 +4,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
@@ -58,6 +59,14 @@ public final class LocalLedger implements ArchiveSource {
             bytes += events.get(i).content() instanceof EventContent.Json(byte[] data) ? data.length : 0;
         }
         return events;
+    }
+
+    @Override
+    public Optional<Long> readByAll(TopicName topic) {
+        if (!node.status().ready()) { // a node that catches up may not have the cursors yet
+            return Optional.empty();
+        }
+        return ask(state -> state.cursors().consumers(topic).values().stream().reduce(Long.MAX_VALUE, Math::min));
     }
 
     @Override

@@ -99,15 +99,25 @@ public record SynodServerProperties(
     public record Events(@Nullable Integer perTopic, @Nullable DataSize bytesPerTopic) {}
 
     /**
-     * The archive, which keeps all events. Set it the same at all nodes.
+     * The archive, which keeps events that the topics have deleted. Set it the same at all nodes.
      *
      * @param url {@code h2}: a file in each node's data directory; {@code jdbc:postgresql://host:5432/synod}: a
      *     database that the nodes share. Without it there is no archive, and a topic's oldest events are deleted
      * @param username user of the archive's database, who creates and uses the tables {@code synod_archive_*}
      * @param password password of {@code username}
+     * @param clusterRetention how long the archive keeps the cluster's own events, in the topics {@code synod.*}
+     * @param retention how long it keeps the events of applications, once all cursors have passed them. Default: for
+     *     ever
+     * @param minFreeSpace with less free space in the data directory, an archive in a file stops, so that the journal
+     *     has room
      */
     public record Archive(
-            @Nullable String url, @Nullable String username, @Nullable String password) {}
+            @Nullable String url,
+            @Nullable String username,
+            @Nullable String password,
+            @DefaultValue("7d") Duration clusterRetention,
+            @Nullable Duration retention,
+            @DefaultValue("512MB") DataSize minFreeSpace) {}
 
     /**
      * Who may use this instance.

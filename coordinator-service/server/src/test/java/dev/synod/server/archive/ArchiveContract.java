@@ -65,6 +65,47 @@ abstract class ArchiveContract {
     }
 
     @Test
+    void oldEventsAreDeletedFromTheBeginningOfOneTopic() {
+        var archive = filled(open(), 1_400);
+        var topic = Story.topic(1);
+        var before = Story.at(1_200);
+
+        assertThat(archive.deleteOldest(topic, before, Long.MAX_VALUE)).isEqualTo(Archive.LARGEST);
+        assertThat(archive.deleteOldest(topic, before, 550)).as("up to a cursor").isEqualTo(50);
+        assertThat(archive.deleteOldest(topic, before, Long.MAX_VALUE)).isEqualTo(50);
+        assertThat(archive.deleteOldest(topic, before, Long.MAX_VALUE)).isZero();
+
+        assertThat(archive.reader().excerpt(topic, 0, EventFilter.ALL, 10).next()).contains(601L);
+        assertThat(archive.reader().excerpt(topic, 600, EventFilter.ALL, 1_000).events()).hasSize(100);
+        assertThat(archive.reader().excerpt(Story.topic(2), 0, EventFilter.ALL, 1_000).events()).hasSize(700);
+        assertThat(archive.topicAfter("")).contains(topic);
+        assertThat(archive.topicAfter(topic.text())).contains(Story.topic(2));
+        assertThat(archive.topicAfter(Story.topic(2).text())).isEmpty();
+    }
+
+    /** Later stamps leave an ended session out. Only its end tells that its events came before them. */
+    @Test
+    void theEndOfASessionIsKnownAsLongAsItsEventsAre() {
+        var archive = filled(open(), 4);
+        archive.append(FIRST, new Position(4), List.of(
+                Story.ofSession(5, 1, "session.opened", Story.A),
+                Story.ofSession(6, 2, "session.expired", Story.A),
+                Story.ofSession(7, 3, "session.closed", "silent@3"),
+                Story.ofSession(8, 4, "session.opened", Story.B)));
+        assertThat(archive.reader().end(Story.A)).contains(new Position(6));
+
+        assertThat(archive.deleteOldest(Archive.SESSIONS, Story.at(100), Long.MAX_VALUE)).isEqualTo(3);
+        assertThat(archive.forgetEndsWithoutEvents()).isZero();
+        assertThat(archive.reader().end(Story.A)).contains(new Position(6));
+        assertThat(archive.reader().end(Story.B)).isEmpty();
+        assertThat(archive.reader().end("silent@3")).as("it has published nothing").isEmpty();
+
+        archive.append(FIRST, new Position(8), List.of(Story.inTopic(Story.event(10), Story.topic(1))));
+        assertThat(archive.deleteOldest(Story.topic(1), Story.at(100), Long.MAX_VALUE)).isEqualTo(2);
+        assertThat(archive.forgetEndsWithoutEvents()).isOne();
+    }
+
+    @Test
     void whatWasWrittenIsReadBackAsItWas() {
         var reader = filled(open(), 30).reader();
 

@@ -43,7 +43,7 @@ class InterruptedCreationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2"})
+    @ValueSource(strings = {"1", "2", "3"})
     void theNextStartCreatesTheTablesAgain(String migration) {
         open().close();
         forgetMigrations(migration);

@@ -2,6 +2,7 @@ package dev.synod.server.archive;
 
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.TopicName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,6 +13,7 @@ final class ScriptedSource implements ArchiveSource {
 
     volatile long applied;
     volatile long trimmed;
+    volatile long readByAll = Long.MAX_VALUE;
     volatile UnaryOperator<StampedEvent> changed = event -> event;
     volatile VoterDisks disks = VoterDisks.parse("1=a 2=b 3=c");
     volatile Optional<ArchiveFence> presiding = Optional.of(new ArchiveFence(1, 1));
@@ -31,6 +33,11 @@ final class ScriptedSource implements ArchiveSource {
         long through = Math.min(applied, from + limit);
         return new Page(Story.between(from, through).stream().map(changed).toList(),
                 new Position(Math.max(through, position.number())));
+    }
+
+    @Override
+    public Optional<Long> readByAll(TopicName topic) {
+        return Optional.of(readByAll);
     }
 
     @Override

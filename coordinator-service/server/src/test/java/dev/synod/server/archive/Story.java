@@ -50,6 +50,20 @@ final class Story {
                 BEGINNING.plusSeconds(n));
     }
 
+    /** The n-th event as one of the cluster itself, about a session. */
+    static StampedEvent ofSession(long n, long sequence, String type, String session) {
+        var stamp = new CausalStamp("synod", new LamportClock(n), VectorClock.from(Map.of("synod", sequence)));
+        return new StampedEvent(
+                new EventId("synod", sequence), Archive.SESSIONS, sequence, type, Optional.of(session),
+                EventContent.Json.of("{}"), new Position(n), List.of(), stamp, at(n));
+    }
+
+    static StampedEvent inTopic(StampedEvent event, TopicName topic) {
+        return new StampedEvent(
+                event.id(), topic, event.sequence(), event.type(), event.key(), event.content(), event.position(),
+                event.causes(), event.stamp(), event.publishedAt());
+    }
+
     private static EventId id(long n) {
         return new EventId(n % 2 == 1 ? A : B, (n + 1) / 2);
     }

@@ -15,7 +15,8 @@ import org.springframework.boot.health.contributor.Status;
 /** Does an operator see how the archive stands? */
 class ArchiveOperationsTest {
 
-    private static final Failure REFUSED = new Failure("Connection refused", "Check synod.archive.url.");
+    private static final Failure REFUSED =
+            new Failure(Failure.Kind.DATABASE, "Connection refused", "Check synod.archive.url.");
     private static final ArchiveStatus WELL =
             new ArchiveStatus(Duty.OURS, new Position(40), 2, 30, 0, Optional.empty());
     private static final ArchiveStatus FAILING =

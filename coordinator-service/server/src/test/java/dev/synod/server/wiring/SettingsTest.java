@@ -109,8 +109,9 @@ class SettingsTest {
         @Test
         void keepsAnArchiveOnlyWhereItIsTold() {
             assertThat(plan("pod").archive()).isEmpty();
-            assertThat(plan("pod", "--synod.archive.url=h2", "--synod.node.data-dir=/tmp/a").archive())
-                    .contains(ArchiveSettings.embedded("synod", Path.of("/tmp/a")));
+            var own = plan("pod", "--synod.archive.url=h2", "--synod.node.data-dir=/tmp/a").archive().orElseThrow();
+            assertThat(own).isEqualTo(ArchiveSettings.embedded("synod", Path.of("/tmp/a")).with(own.reserve()));
+            assertThat(own.reserve().bytes()).isEqualTo(512L << 20);
 
             var shared = planFromVariables(Map.of(
                     "SYNOD_ARCHIVE_URL", "jdbc:postgresql://db/synod?password=secret",
@@ -419,6 +420,10 @@ class SettingsTest {
                         "--synod.archive.url=",
                         "synod.archive.url is ''. Set it to h2 for a file in synod.node.data-dir, or to a PostgreSQL"
                                 + " database, as in jdbc:postgresql://host:5432/synod, or leave it out for no archive"),
+                wrong(
+                        "--synod.archive.url=h2 --synod.archive.retention=0s",
+                        "synod.archive.retention is PT0S. Set it to a time from 1s to 36500d, after which events are"
+                                + " deleted, or leave it out"),
                 wrong(
                         "--synod.archive.username=ada",
                         "a user for the archive's database is set, but synod.archive.url is not. Set it to the"
