@@ -116,8 +116,41 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot write its events to the archive, or is late."
           description: >-
-            Check whether the archive's database is up and has free space. Events wait in the cluster. If too many wait,
-            the cluster refuses new events until the archive has caught up.
+            Check whether the archive's database is up and has free space; a file stops at synod.archive.min-free-space.
+            Events wait in the cluster. If too many wait, the cluster refuses new events until the archive has
+            caught up.
+      - alert: SynodListenerStuck
+        expr: max by (namespace, job, topic, consumer) (synod_cursor_failing) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Listener {{ $labels.consumer }} fails again and again with one event of {{ $labels.topic }}.
+          description: >-
+            Later events wait for it. synod listeners shows its error. Correct the application, or skip the event with
+            synod listeners skip.
+      - alert: SynodListenerBehind
+        expr: max by (namespace, job, topic, consumer) (synod_cursor_used_ratio) >= 0.25
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The unread events of {{ $labels.consumer }} take {{ $value | humanizePercentage }} of what
+            {{ $labels.topic }} may keep.
+          description: >-
+            At 100 %, the topic refuses new events. synod listeners shows the lag and the last error. Start or repair
+            the listener. If nobody needs it any more, delete its cursor with synod listeners delete.
+      - alert: SynodTopicFull
+        expr: max by (namespace, job, topic, consumer) (synod_cursor_used_ratio) >= 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: Topic {{ $labels.topic }} refuses new events, because {{ $labels.consumer }} has not read the old ones.
+          description: >-
+            Events of transactions wait in their outbox, and other publishers get 429. Start or repair the listener. To
+            do without its unread events, use synod listeners move or synod listeners delete.
       - alert: SynodCertificateExpires
         expr: min by (namespace, job, instance, bundle, chain) (ssl_chain_expiry_seconds) < 14 * 24 * 3600
         for: 10m

@@ -116,6 +116,39 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 8m
         exp_samples: [{labels: '{alertname="SynodArchiveLags"}', value: 1}]
+  - name: SynodListenerStuck
+    interval: 30s
+    input_series:
+      - {series: 'synod_cursor_failing{job="synod", instance="a", topic="orders", consumer="billing"}', values: 1x40}
+      - {series: 'synod_cursor_failing{job="synod", instance="b", topic="orders", consumer="billing"}', values: 1x40}
+      - {series: 'synod_cursor_failing{job="synod", instance="a", topic="orders", consumer="mail"}', values: 1x15 0x25}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 9m}
+      - expr: count by (alertname, consumer) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="SynodListenerStuck", consumer="billing"}', value: 1}]
+  - name: SynodListenerBehind
+    interval: 30s
+    input_series:
+      - series: 'synod_cursor_used_ratio{job="synod", instance="a", topic="orders", consumer="billing"}'
+        values: 0.2x9 0.3x20
+      - series: 'synod_cursor_used_ratio{job="synod", instance="a", topic="orders", consumer="mail"}'
+        values: 0 0.9 0.5 0x27
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 6m}
+      - expr: count by (alertname, consumer) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{labels: '{alertname="SynodListenerBehind", consumer="billing"}', value: 1}]
+  - name: SynodTopicFull
+    interval: 30s
+    input_series:
+      - series: 'synod_cursor_used_ratio{job="synod", instance="a", topic="orders", consumer="billing"}'
+        values: 0.1x3 1x20
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
+      - expr: count by (alertname, topic) (ALERTS{alertstate="firing"})
+        eval_time: 3m30s
+        exp_samples: [{labels: '{alertname="SynodTopicFull", topic="orders"}', value: 1}]
   - name: SynodCertificateExpires
     interval: 30s
     input_series:

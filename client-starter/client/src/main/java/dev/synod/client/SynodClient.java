@@ -18,6 +18,7 @@ import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
 import java.time.Duration;
@@ -97,10 +98,22 @@ public interface SynodClient {
     /** The same with at most {@code limit} events, 1 to 1,000. */
     List<Event> events(String topic, long after, int limit, Duration wait);
 
+    /** The first event after a sequence number that has this key; empty if there is none. */
+    Optional<Event> firstWithKey(String topic, long after, String key);
+
     /** The position of a consumer in a topic; empty if it has never reported one. */
     Optional<Cursor> cursor(String topic, String consumer);
 
-    Cursor moveCursor(String topic, String consumer, long sequence);
+    /** All cursors of a topic. */
+    List<Cursor> cursors(String topic);
+
+    /** Moves a cursor forward, or creates it. A listener takes that as an operator's move. */
+    default Cursor moveCursor(String topic, String consumer, long sequence) {
+        return putCursor(topic, consumer, new CursorRequest(Optional.of(sequence)), false);
+    }
+
+    /** Creates or changes a cursor, and returns it as it is then. It moves back only if {@code rewind} is set. */
+    Cursor putCursor(String topic, String consumer, CursorRequest request, boolean rewind);
 
     Relation relation(String event, String other);
 

@@ -6,10 +6,13 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
+import dev.synod.api.event.PublishRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Nested;
@@ -138,6 +141,37 @@ public abstract class EventsContract extends ClientSteps {
 
                 assertThat(CausalContextHolder.current().vector().of(session)).isZero();
             }
+        }
+
+        @Test
+        void aReadersMoveCountsOnlyWithTheRevisionThatAnOperatorHasLeft() {
+            publish(session("a"), "one");
+            long created = client().putCursor(topic, "reader", ofReader(1, 0), false).revision();
+
+            var rewound = client().putCursor(topic, "reader", new CursorRequest(Optional.of(0L)), true);
+
+            assertThat(rewound.pending()).contains(Cursor.Pending.rewind);
+            assertThat(client().putCursor(topic, "reader", ofReader(1, created), false).sequence()).isZero();
+            var moved = client().putCursor(topic, "reader", ofReader(1, rewound.revision()), false);
+            assertThat(moved.sequence()).isOne();
+            assertThat(client().cursors(topic)).containsExactly(moved);
+        }
+
+        private CursorRequest ofReader(long sequence, long revision) {
+            return new CursorRequest(
+                    Optional.of(sequence), Optional.of(true), Optional.of("cluster"), Optional.of(revision),
+                    Optional.empty());
+        }
+
+        @Test
+        void anEventIsFoundByItsKey() {
+            var key = "billing/7/1 & more+";
+            var request = new PublishRequest(
+                    Optional.of(session("a")), Optional.of("one"), Optional.of(key), null, Optional.empty());
+            var event = client().publish(topic, List.of(request), named("key")).get(0);
+
+            assertThat(client().firstWithKey(topic, 0, key)).contains(event);
+            assertThat(client().firstWithKey(topic, 0, "billing/7/2")).isEmpty();
         }
 
         @Test

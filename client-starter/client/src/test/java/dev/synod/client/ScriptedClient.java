@@ -20,6 +20,7 @@ import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
 import java.time.Duration;
@@ -301,7 +302,17 @@ class ScriptedClient implements SynodClient {
     }
 
     @Override
-    public Cursor moveCursor(String topic, String consumer, long sequence) {
+    public Optional<Event> firstWithKey(String topic, long after, String key) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Cursor> cursors(String topic) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Cursor putCursor(String topic, String consumer, CursorRequest request, boolean rewind) {
         throw new UnsupportedOperationException();
     }
 

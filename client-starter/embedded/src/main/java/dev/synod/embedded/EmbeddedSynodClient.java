@@ -284,15 +284,39 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     @Override
+    public Optional<Event> firstWithKey(String topic, long after, String key) {
+        Optional<String> any = Optional.empty();
+        var wanted = new EventsRequest(
+                Optional.of(String.valueOf(after)), Optional.of("1"), any, any, Optional.of(key), any, any, any, any);
+        return events.mapper().events(read(context -> events.read(topic, wanted, context)).events()).stream()
+                .findFirst();
+    }
+
+    @Override
     public Optional<Cursor> cursor(String topic, String consumer) {
         return succeedsUnless(
                 ProblemType.NO_SUCH_CONSUMER, context -> events.cursor(new CursorName(topic, consumer), context));
     }
 
     @Override
-    public Cursor moveCursor(String topic, String consumer, long sequence) {
-        var body = new CursorRequest(Optional.of(sequence));
-        return call(context -> events.putCursor(new CursorName(topic, consumer), body, Optional.empty(), context));
+    public List<Cursor> cursors(String topic) {
+        return read(context -> events.cursors(topic, context)).consumers();
+    }
+
+    @Override
+    public Cursor putCursor(String topic, String consumer, CursorRequest body, boolean rewind) {
+        var back = Optional.of(String.valueOf(rewind));
+        return call(context -> events.putCursor(new CursorName(topic, consumer), body, back, context));
+    }
+
+    /** Deletes a cursor, as an operator does. */
+    public void deleteCursor(String topic, String consumer) {
+        call(context -> events.forgetCursor(new CursorName(topic, consumer), context));
+    }
+
+    /** Deletes a topic, as an operator does. */
+    public void deleteTopic(String topic) {
+        call(context -> events.deleteTopic(topic, context));
     }
 
     @Override

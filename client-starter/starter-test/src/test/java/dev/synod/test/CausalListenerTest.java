@@ -28,8 +28,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Timeout(120)
 class CausalListenerTest {
 
-    private static final String DATABASE = "synod.client.listener.cursor=database";
-    private static final String CLUSTER = "synod.client.listener.cursor=cluster";
+    private static final String DATABASE = Town.DATABASE;
+    private static final String CLUSTER = Town.CLUSTER;
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test

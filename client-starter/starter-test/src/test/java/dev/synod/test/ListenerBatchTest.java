@@ -47,6 +47,7 @@ class ListenerBatchTest {
             });
             for (int batch = 0; batch < 10; batch++) {
                 town.publish(session, far / 10, "x".repeat(bytes));
+                town.advance(Duration.ofMillis(100)); // the other listener moves its cursor
             }
             town.advance(Duration.ofMinutes(1));
             assertThat(output).doesNotContain("events behind");

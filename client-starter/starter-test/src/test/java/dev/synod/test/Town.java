@@ -2,10 +2,13 @@ package dev.synod.test;
 
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.clock.CausalContext;
+import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.PublishRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
+import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.embedded.EmbeddedSynodClient;
@@ -19,18 +22,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -40,6 +45,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 final class Town implements AutoCloseable {
 
     static final String TOPIC = "orders";
+    static final String DATABASE = "synod.client.listener.cursor=database";
+    static final String CLUSTER = "synod.client.listener.cursor=cluster";
 
     private static final Duration TTL = Duration.ofSeconds(10);
 
@@ -85,13 +92,7 @@ final class Town implements AutoCloseable {
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    static class Application {
-
-        @Bean
-        Ledger ledger(JdbcTemplate jdbc, Instance instance) {
-            return new Ledger(jdbc, instance);
-        }
-    }
+    static class Application {}
 
     /** One of the processes, from its start until it is closed. */
     final class Instance implements AutoCloseable {
@@ -101,25 +102,28 @@ final class Town implements AutoCloseable {
         private final DatabaseFaults faults = new DatabaseFaults();
         private final List<Long> audited = new CopyOnWriteArrayList<>();
         private volatile Consumer<Event> meanwhile = event -> {};
+        private volatile boolean losesAnswer;
         private @Nullable ConfigurableApplicationContext context;
 
         private Instance(String name) {
             this.name = name;
         }
 
-        private void start() {
+        private void start(Class<?> listening, String... more) {
             context = new SpringApplicationBuilder(Application.class)
                     .properties("spring.datasource.url=" + url, "synod.client.process=" + name)
                     .properties("synod.client.ttl=" + TTL, "spring.main.banner-mode=off")
                     .properties(settings.toArray(String[]::new))
-                    .initializers(fresh -> beans((GenericApplicationContext) fresh))
+                    .properties(more)
+                    .initializers(fresh -> beans((GenericApplicationContext) fresh, listening))
                     .run();
             timers.settle();
         }
 
-        private void beans(GenericApplicationContext fresh) {
+        private void beans(GenericApplicationContext fresh, Class<?> listening) {
+            fresh.registerBean("listening", listening);
             fresh.registerBean(Instance.class, () -> this, definition -> definition.setDestroyMethodName(""));
-            fresh.registerBean(SynodClient.class, () -> client);
+            fresh.registerBean(SynodClient.class, this::connection);
             fresh.registerBean(Timers.class, () -> timers);
             fresh.registerBean(ClientExecutors.class, () -> ClientExecutors.of(timers.executor()));
             fresh.registerBean(SynodAutoConfiguration.CLOCK, Clock.class, timers::clock);
@@ -129,6 +133,33 @@ final class Town implements AutoCloseable {
                     return bean instanceof DataSource real ? faults.before(real) : bean;
                 }
             });
+        }
+
+        private SynodClient connection() {
+            var proxy = new ProxyFactory(client);
+            proxy.setInterfaces(SynodClient.class);
+            proxy.addAdvice((MethodInterceptor) request -> {
+                var answer = request.proceed();
+                if (losesAnswer && request.getMethod().getName().equals("publish")) {
+                    cutOff();
+                    throw new SynodException.UnknownOutcome("the connection was lost");
+                }
+                return answer;
+            });
+            return (SynodClient) proxy.getProxy();
+        }
+
+        /** The event is stored, and the process is cut off before it learns that. */
+        void losesTheAnswerToItsNextEvent() {
+            losesAnswer = true;
+        }
+
+        <T> T bean(Class<T> type) {
+            return Objects.requireNonNull(context).getBean(type);
+        }
+
+        <T> T bean(String bean, Class<T> type) {
+            return Objects.requireNonNull(context).getBean(bean, type);
         }
 
         /** Does something with each event before it is written down. */
@@ -180,7 +211,15 @@ final class Town implements AutoCloseable {
     Instance starts(String name, Consumer<Event> meanwhile) {
         var process = new Instance(name).meanwhile(meanwhile);
         processes.add(process);
-        process.start();
+        process.start(Ledger.class);
+        return process;
+    }
+
+    /** One with this bean instead of the ledger, and with more settings. */
+    Instance starts(String name, Class<?> listening, String... more) {
+        var process = new Instance(name);
+        processes.add(process);
+        process.start(listening, more);
         return process;
     }
 
@@ -211,6 +250,14 @@ final class Town implements AutoCloseable {
         return published;
     }
 
+    Event publishOne(String type, Object data) {
+        var request = new PublishRequest(
+                Optional.of(session("shop")), Optional.of(type), Optional.empty(), data, Optional.empty());
+        var published = publisher.publish(TOPIC, List.of(request), UUID.randomUUID().toString());
+        timers.settle();
+        return published.get(0);
+    }
+
     /** As one who has read all of the topic after a sequence. */
     void hear(long after) {
         publisher.events(TOPIC, after, Duration.ZERO)
@@ -219,7 +266,27 @@ final class Town implements AutoCloseable {
 
     /** The position of a listener as the cluster has it. */
     long cursor(String listener) {
-        return publisher.cursor(TOPIC, listener).orElseThrow().sequence();
+        return shown(listener).sequence();
+    }
+
+    Cursor shown(String listener) {
+        return publisher.cursor(TOPIC, listener).orElseThrow();
+    }
+
+    SynodClient operator() {
+        return publisher;
+    }
+
+    void rewind(String listener, long sequence) {
+        publisher.putCursor(TOPIC, listener, new CursorRequest(Optional.of(sequence)), true);
+    }
+
+    void deleteCursor(String listener) {
+        publisher.deleteCursor(TOPIC, listener);
+    }
+
+    void deleteTopic() {
+        publisher.deleteTopic(TOPIC);
     }
 
     /** Somebody moves a cursor by hand. */

@@ -14,7 +14,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Calls the method in one instance for each event of a topic, one event after the other.
  *
  * <pre>{@code
- * @CausalListener(topic = "orders", name = "billing.invoices")
+ * @CausalListener(topic = "orders", name = "billing.invoices", types = "order.placed")
  * public void invoice(OrderPlaced placed, Event event) { ... }
  * }</pre>
  *
@@ -23,12 +23,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  * different topics do not wait for each other: if the order of two events matters, publish them in one topic.
  *
  * <p>The method may have these parameters, in any order: {@link Event}, {@link CausalStamp}, {@link Leadership}, and at
- * most one parameter of another type, into which the event's data is converted. It gets the events of all types.
+ * most one parameter of another type, into which the event's data is converted.
  *
- * <p>If the method throws, it is called again with the same event, and later events wait. With
- * {@code synod.client.listener.cursor=database}, the method and the cursor share one transaction, so the method's
+ * <p>If the method throws, it is called again with the same event, and later events wait, until it succeeds or
+ * has used its {@link #attempts}.
+ *
+ * <p>With {@code synod.client.listener.cursor=database}, the method and the cursor share one transaction, so its
  * writes to that database happen exactly once. With {@code cluster}, an event is delivered again if the instance dies
- * or loses its lead after the call and before the cursor has moved. If the listener is behind, the calls of up to
+ * or loses its lead after the call and before the cursor has moved. The calls of up to
  * 100 ms share one move ({@code synod.client.listener.commit-interval}).
  *
  * <p>The shared transaction is {@code REPEATABLE_READ} or {@code SERIALIZABLE} if the method's {@code @Transactional}
@@ -36,8 +38,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * repeats a call. With {@code REQUIRES_NEW}, the method commits without the cursor, so its writes may happen twice.
  *
  * <p>It does not protect against repeated effects outside that database, such as an e-mail that is sent twice. The
- * receiver can tell them by the event's id. Nor do publishers wait for a listener: without an archive, a topic deletes
- * its oldest events, read or not, and {@link #whenTrimmed} says what happens then.
+ * receiver can tell them by the event's id.
+ *
+ * <p>The topic keeps the listener's unread events. If there are too many, it refuses new ones.
  */
 @Documented
 @Reflective(MethodHints.class)
@@ -55,10 +58,29 @@ public @interface CausalListener {
      */
     String name() default "";
 
+    /**
+     * The types of the events that the method gets; it passes all others. {@code *} stands for any text. May contain
+     * placeholders. Default: all types. But a parameter for the data then takes only one type, and fails with an event
+     * of another, unless it is an {@code Object}, a {@code Map}, a JSON tree or an abstract class.
+     */
+    String[] types() default {};
+
+    /**
+     * How often an event is tried before it is moved to the {@link #deadLetter} topic. Default: 3 if that topic is
+     * named, and otherwise without end.
+     */
+    int attempts() default 0;
+
+    /**
+     * The topic that gets a {@link DeadLetter} for each event that has used its {@link #attempts}. May contain
+     * placeholders and SpEL over beans. Default: the listener's name with {@code .dead}.
+     */
+    String deadLetter() default "";
+
     /** Where a listener without a cursor starts. Default: at the oldest stored event. */
     From from() default From.EARLIEST;
 
-    /** What happens if the next events have been deleted before the listener read them. Default: it stops. */
+    /** Whether the listener can do without events. Default: it cannot, so the topic keeps the unread ones. */
     WhenTrimmed whenTrimmed() default WhenTrimmed.STOP;
 
     /** A position in a topic. */
@@ -71,9 +93,12 @@ public @interface CausalListener {
 
     /** What a listener does if its next events have been deleted. */
     enum WhenTrimmed {
-        /** It logs an error and receives no events until an operator moves its cursor. */
+        /**
+         * The topic keeps the unread events, unless it is one of the cluster's own. If some are missing anyway, the
+         * listener receives no events until an operator moves its cursor.
+         */
         STOP,
-        /** It continues with the oldest stored event and logs which events it has missed. */
+        /** The topic may delete unread events. The listener goes on with the oldest, and logs which it has missed. */
         SKIP
     }
 }

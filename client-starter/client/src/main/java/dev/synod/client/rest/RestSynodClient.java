@@ -21,6 +21,7 @@ import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventPage;
@@ -259,6 +260,17 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
+    public Optional<Event> firstWithKey(String topic, long after, String key) {
+        var answer = get("/v1/topics/{topic}/events?after={after}&key={key}&limit=1", topic, after, key);
+        return json.read(answer, EventPage.class).events().stream().findFirst();
+    }
+
+    @Override
+    public List<Cursor> cursors(String topic) {
+        return json.read(get("/v1/topics/{topic}/consumers", topic), CursorList.class).consumers();
+    }
+
+    @Override
     public Optional<Cursor> cursor(String topic, String consumer) {
         Supplier<HttpAnswer> request = () -> get("/v1/topics/{topic}/consumers/{consumer}", topic, consumer);
         return unless(ProblemType.NO_SUCH_CONSUMER, Cursor.class, request);
@@ -277,9 +289,9 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     /** Retries for a short time only: a later attempt could reach a restored cluster, and skip its events. */
     @Override
-    public Cursor moveCursor(String topic, String consumer, long sequence) {
-        var body = new CursorRequest(Optional.of(sequence));
-        var request = putRequest("/v1/topics/{topic}/consumers/{consumer}", body, Duration.ZERO, topic, consumer);
+    public Cursor putCursor(String topic, String consumer, CursorRequest body, boolean rewind) {
+        var path = "/v1/topics/{topic}/consumers/{consumer}" + (rewind ? "?rewind=true" : "");
+        var request = putRequest(path, body, Duration.ZERO, topic, consumer);
         return json.read(endpoints.settle(request.withPatienceAtMost(MOVING)), Cursor.class);
     }
 

@@ -39,6 +39,11 @@ public final class KeyNames {
         return digested(text, beginning.lookingAt() ? Math.min(beginning.end(), BEGINNING) : 0);
     }
 
+    /** Whether {@link #of} has made this name for a text that is no valid name. */
+    public static boolean isDigest(String name) {
+        return name.contains(MARK);
+    }
+
     /** The text itself, or else its beginning and its digest if it is longer than {@code longest}. */
     public static String shortened(String text, int longest) {
         return text.length() <= longest ? text : digested(text, longest - DIGEST);

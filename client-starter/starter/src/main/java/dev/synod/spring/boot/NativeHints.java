@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import dev.synod.spring.DeadLetter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
@@ -27,6 +28,7 @@ final class NativeHints implements RuntimeHintsRegistrar {
                 json.registerReflectionHints(hints.reflection(), type);
             }
         }
+        json.registerReflectionHints(hints.reflection(), DeadLetter.class);
         hints.resources().registerPattern("dev/synod/spring/*/schema-*.sql");
         hints.reflection()
                 .registerTypeIfPresent(loader, EmbeddedEngine.CLUSTER, MemberCategory.INVOKE_PUBLIC_METHODS);

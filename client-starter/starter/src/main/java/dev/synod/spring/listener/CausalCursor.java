@@ -1,10 +1,14 @@
 package dev.synod.spring.listener;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Stores how far each listener has read its topic, beyond the end of the process. Each reader uses one thread. */
+/**
+ * Stores how far each listener has read its topic, outside of the cluster. A cursor in the cluster follows it, and
+ * holds the unread events. Each reader uses one thread.
+ */
 public interface CausalCursor {
 
     /** Says at start-up what keeps it from storing cursors, without a full stop; empty if nothing does. */
@@ -14,8 +18,7 @@ public interface CausalCursor {
 
     /**
      * Takes the cursor over. Returns the last processed sequence; empty if the listener has no cursor yet. If the
-     * implementation stores fencing tokens, readers with a smaller one can no longer move the cursor. Unless it
-     * {@link #isTransactional}, an idle reader calls this again after each wait.
+     * implementation stores fencing tokens, readers with a smaller one can no longer move the cursor.
      *
      * @throws StaleReaderException if a larger token has taken the cursor over
      */
@@ -23,6 +26,16 @@ public interface CausalCursor {
 
     /** Creates the listener's cursor after this sequence; 0 is before the first event. */
     void begin(Reader reader, long sequence);
+
+    /** Sets the cursor that the reader has taken to this sequence, forward or back: an operator has moved it. */
+    default void moveTo(Reader reader, long sequence) {
+        begin(reader, sequence);
+    }
+
+    /** The names of the listeners that have a cursor in this topic. They tell a renamed listener from a new one. */
+    default List<String> listeners(String topic) {
+        return List.of();
+    }
 
     /**
      * Runs the work for the next event, and moves the cursor past it; in one transaction if the implementation can.
@@ -33,8 +46,11 @@ public interface CausalCursor {
     void move(Reader reader, long sequence, Runnable work);
 
     /** The same for work that calls this method, whose annotations may ask for a certain kind of transaction. */
-    default void move(Reader reader, long sequence, Method listener, Runnable work) {
-        move(reader, sequence, work);
+    default void move(Reader reader, Step step, Method listener, Runnable work) {
+        if (step.after() < step.sequence() - 1) {
+            skip(reader, step.sequence() - 1);
+        }
+        move(reader, step.sequence(), work);
     }
 
     /** Whether {@link #move} runs the work in a transaction. If so, a fenced listener stores its token before that. */
@@ -42,14 +58,14 @@ public interface CausalCursor {
         return false;
     }
 
-    /** Moves the cursor past events that have been deleted, up to this sequence. */
+    /** Moves the cursor past events that are deleted or of other types, up to this sequence. */
     default void skip(Reader reader, long sequence) {
         move(reader, sequence, () -> {});
     }
 
     /**
-     * Stores the moves that the implementation has put off. Called before the reader waits for more events, pauses
-     * after a failure, or stops, but only while it leads.
+     * Stores the moves that the implementation has put off. Called before the cursor in the cluster follows, and
+     * only while the reader leads.
      */
     default void flush(Reader reader) {}
 
@@ -58,6 +74,14 @@ public interface CausalCursor {
      * where the same sequences are other events.
      */
     default void release(Reader reader) {}
+
+    /**
+     * One move of a cursor. The events in between are of types that the listener does not want.
+     *
+     * @param after where the cursor is
+     * @param sequence the event that it passes
+     */
+    record Step(long after, long sequence) {}
 
     /**
      * The process that reads for a listener.

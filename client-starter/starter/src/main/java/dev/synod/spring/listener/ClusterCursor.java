@@ -1,135 +1,200 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.ProblemType;
+import dev.synod.api.event.Cursor;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
-import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Stores cursors in the cluster. A cursor only moves forward, and only after the work. If the process dies in between,
- * its successor processes the events again.
+ * One reader's side of its listener's cursor in the cluster. That cursor holds the unread events, shows the last error,
+ * and takes an operator's moves. Each listener has one, also if its position is in a database.
  *
  * <p>A move takes as long as publishing an event. So events that follow each other quickly share one: otherwise two
  * busy publishers would leave the listener behind for good.
+ *
+ * <p>Each move names the cursor's revision. If an operator has changed the cursor meanwhile, the cluster ignores the
+ * move, and this class throws {@link CursorMovedException}.
  */
-final class ClusterCursor implements CausalCursor {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterCursor.class);
+final class ClusterCursor {
 
     /** A move that comes later than this after its first event may reach another cluster. */
     private static final Duration RECENT = Duration.ofSeconds(1);
 
+    /** The cluster counts waits in these. */
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
+
+    /** So many events are worth a move at once: the topic counts them as unread, and may refuse new ones. */
+    private static final int MANY = 100;
+
+    private final Listener listener;
+    private final ListenerDependencies dependencies;
     private final SynodClient client;
-    private final SynodSession session;
     private final Timers timers;
-    private final Duration interval;
 
-    /** Events that the reader has handled, but not yet reported to the cluster. It does not handle them again. */
-    private final Map<Place, Long> untold = new ConcurrentHashMap<>();
+    /** The cursor as of the revision that the reader follows; empty while an operator's move waits for the reader. */
+    private Optional<Cursor> followed = Optional.empty();
 
-    /** What the cluster had last for each running reader. It deletes a cursor with its topic. */
-    private final Map<Place, Long> stored = new ConcurrentHashMap<>();
+    /** The last event that the reader has handled, if it has not told the cluster. It does not handle it again. */
+    private OptionalLong untold = OptionalLong.empty();
 
-    /** When the work began for the first event since the last attempt to report. */
-    private final Map<Place, Long> batchStarts = new ConcurrentHashMap<>();
+    /** When the work began for the first event since the last attempt to tell. */
+    private OptionalLong batchStart = OptionalLong.empty();
 
-    ClusterCursor(SynodClient client, SynodSession session, Timers timers, Duration interval) {
-        this.client = client;
-        this.session = session;
-        this.timers = timers;
-        this.interval = interval;
+    private long toldAt;
+
+    /** Of the last answer; 0 if there was no cursor. */
+    private long seenRevision;
+
+    private volatile long lastOfTopic;
+
+    ClusterCursor(Listener listener, ListenerDependencies dependencies) {
+        this.listener = listener;
+        this.dependencies = dependencies;
+        client = dependencies.client();
+        timers = dependencies.timers();
+        toldAt = timers.nanos() - dependencies.commitInterval().toNanos();
     }
 
-    private record Place(String topic, String name) {
+    /** Asks the cluster for the cursor. */
+    Optional<Cursor> find() {
+        var found = client.cursor(listener.topic(), listener.name());
+        seenRevision = 0;
+        found.ifPresent(this::note);
+        return found;
+    }
 
-        Place(Reader reader) {
-            this(reader.topic(), reader.name());
+    private void note(Cursor cursor) {
+        seenRevision = cursor.revision();
+        lastOfTopic = cursor.sequence() + cursor.lag();
+    }
+
+    /** Asks the cluster whether somebody has moved, deleted or created the cursor since the last answer. */
+    boolean hasChanged() {
+        long before = seenRevision;
+        find();
+        return seenRevision != before;
+    }
+
+    /** Returns where the reader goes on if this is its only cursor. From now on it can report errors. */
+    long resume(Cursor cursor) {
+        note(cursor);
+        boolean keepsOwn = cursor.pending()
+                .map(Cursor.Pending.forward::equals)
+                .orElse(followed.filter(known -> known.revision() == cursor.revision()).isPresent());
+        if (!keepsOwn) {
+            untold = OptionalLong.empty();
         }
+        // Any request with the new revision confirms the operator's move, also a report that the database is down.
+        followed = Optional.of(cursor).filter(stands -> stands.pending().isEmpty());
+        return Math.max(cursor.sequence(), untold.orElse(0));
     }
 
-    @Override
-    public OptionalLong take(Reader reader) {
-        var place = new Place(reader);
-        var done = untold.get(place);
-        if (done != null) {
+    /** Tells where the reader goes on, once its own store has that too. This confirms an operator's move. */
+    void confirm(Cursor cursor, long passed) {
+        var store = dependencies.place();
+        if (passed != cursor.sequence()
+                || cursor.pending().isPresent()
+                || cursor.holds() != listener.holds()
+                || !cursor.store().equals(Optional.of(store))) {
             requireSameCluster();
-            return OptionalLong.of(tell(reader, done));
+            var request = listener.cursorAt(passed, cursor.revision(), Optional.of(store), Optional.empty());
+            tell(request, passed < cursor.sequence());
         }
-        var found = client.cursor(reader.topic(), reader.name());
-        if (found.isPresent()) {
-            stored.put(place, found.get().sequence());
-            return OptionalLong.of(found.get().sequence());
-        }
-        var last = stored.get(place);
-        if (last == null) {
-            return OptionalLong.empty();
-        }
-        // To begin as a new listener would skip events, or repeat those of the archive.
-        requireSameCluster();
-        long stands = tell(reader, last);
-        LOG.warn(
-                "the cursor of listener {} was deleted, perhaps with its topic {}. It is set to {} again",
-                reader.name(), reader.topic(), stands);
-        return OptionalLong.of(stands);
     }
 
-    @Override
-    public void begin(Reader reader, long sequence) {
-        tell(reader, sequence);
-    }
-
-    @Override
-    public void move(Reader reader, long sequence, Runnable work) {
-        var place = new Place(reader);
-        var start = batchStarts.get(place);
-        // Before the work, when the reader has just checked its lead.
-        if (start != null && Duration.ofNanos(timers.nanos() - start).compareTo(interval) >= 0) {
-            flush(reader);
+    /** Called before the work for an event, when the reader has just checked its lead. */
+    void beforeWork(Runnable flush) {
+        if (batchStart.isPresent() && since(batchStart.getAsLong()).compareTo(dependencies.commitInterval()) >= 0) {
+            flush.run();
         }
-        batchStarts.computeIfAbsent(place, first -> timers.nanos());
-        work.run();
-        untold.put(place, sequence);
-    }
-
-    @Override
-    public void release(Reader reader) {
-        untold.remove(new Place(reader));
-        stored.remove(new Place(reader));
-        batchStarts.remove(new Place(reader));
-    }
-
-    @Override
-    public void flush(Reader reader) {
-        var place = new Place(reader);
-        var done = untold.get(place);
-        var start = batchStarts.remove(place);
-        if (start != null && done != null) {
-            if (timers.nanos() - start > RECENT.toNanos()) {
-                requireSameCluster();
-            }
-            tell(reader, done);
+        if (batchStart.isEmpty()) {
+            batchStart = OptionalLong.of(timers.nanos());
         }
+    }
+
+    void passed(long sequence) {
+        untold = OptionalLong.of(sequence);
+    }
+
+    /** How long the next move may be put off: zero if it is due, and empty if there is nothing to tell. */
+    Optional<Duration> untilDue() {
+        if (untold.isEmpty() && followed.flatMap(Cursor::error).isEmpty()) {
+            return Optional.empty();
+        }
+        var left = dependencies.commitInterval().minus(since(toldAt));
+        boolean areMany = untold.orElse(0) - followed.map(Cursor::sequence).orElse(0L) >= MANY;
+        return Optional.of(areMany || left.compareTo(SHORTEST_WAIT) < 0 ? Duration.ZERO : left);
+    }
+
+    /** Tells the moves that were put off, with this error or without any. */
+    void flush(Optional<CursorRequest.Failure> error) {
+        var start = batchStart;
+        batchStart = OptionalLong.empty();
+        if (followed.isEmpty() || (error.isEmpty() && untilDue().isEmpty())) {
+            return;
+        }
+        if (untold.isPresent() && (start.isEmpty() || since(start.getAsLong()).compareTo(RECENT) > 0)) {
+            requireSameCluster();
+        }
+        var known = followed.get();
+        tell(listener.cursorAt(untold.orElse(known.sequence()), known.revision(), Optional.empty(), error), false);
+    }
+
+    boolean hasUntold() {
+        return untold.isPresent();
+    }
+
+    long revision() {
+        return followed.orElseThrow().revision();
+    }
+
+    /** The topic's last event, as of the last answer. Any thread may call this. */
+    long lastOfTopic() {
+        return lastOfTopic;
+    }
+
+    private Duration since(long nanos) {
+        return Duration.ofNanos(timers.nanos() - nanos);
     }
 
     /** A move names no session. A new cluster refuses the keep-alive, and the answer of a restored one ends it. */
     private void requireSameCluster() {
-        var before = session.session();
+        var before = dependencies.session().session();
         before.ifPresent(client::keepAlive);
-        if (before.isEmpty() || !before.equals(session.session())) {
+        if (before.isEmpty() || !before.equals(dependencies.session().session())) {
             throw new SynodException.Unavailable("the session has ended");
         }
     }
 
-    private long tell(Reader reader, long sequence) {
-        var stands = client.moveCursor(reader.topic(), reader.name(), sequence).sequence();
-        untold.remove(new Place(reader));
-        stored.put(new Place(reader), stands);
-        return stands;
+    private void tell(CursorRequest request, boolean rewinds) {
+        Cursor stands;
+        try {
+            stands = client.putCursor(listener.topic(), listener.name(), request, rewinds);
+        } catch (SynodException.Refused refused) {
+            throw refused.type() == ProblemType.NO_SUCH_CONSUMER ? new CursorMovedException() : refused;
+        }
+        if (!request.revision().equals(Optional.of(stands.revision()))) {
+            throw new CursorMovedException();
+        }
+        note(stands);
+        followed = Optional.of(stands);
+        untold = OptionalLong.empty();
+        batchStart = OptionalLong.empty();
+        toldAt = timers.nanos();
+    }
+
+    /** Thrown if an operator has moved or deleted the cursor. The reader takes it again at once. */
+    static final class CursorMovedException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        CursorMovedException() {
+            super("an operator has changed its cursor");
+        }
     }
 }

@@ -2,9 +2,12 @@ package dev.synod.spring.listener;
 
 import dev.synod.api.DurationText;
 import dev.synod.api.ProblemType;
+import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.client.SynodException;
+import dev.synod.spring.aop.MisusedAnnotationException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,17 +23,37 @@ final class DeliveryRetries {
     private long sequence;
     private int ofEvent;
     private String told = "";
+    private volatile Optional<Listeners.Failure> last = Optional.empty();
 
     DeliveryRetries(Listener listener, RetryPolicy retries) {
         this.listener = listener;
         this.retries = retries;
     }
 
-    /** Counts a failed delivery. Returns whether the event is to be skipped. */
+    /** Counts a failed delivery. Returns whether the event is to be given up. */
     boolean isEnough(Event event) {
         ofEvent = sequence == event.sequence() ? ofEvent + 1 : 1;
         sequence = event.sequence();
-        return retries.isEnough(ofEvent);
+        return listener.poison().map(poison -> ofEvent >= poison.attempts()).orElse(retries.isEnough(ofEvent));
+    }
+
+    /** How often the last event that failed has done so. */
+    int ofEvent() {
+        return ofEvent;
+    }
+
+    /** Empty if the listener has got on since its last failure. Any thread may call this. */
+    Optional<Listeners.Failure> last() {
+        return last;
+    }
+
+    /** The last failure, for the cluster; empty if that cannot be reached anyway. */
+    Optional<CursorRequest.Failure> report(Throwable failed, long passed) {
+        if (failed instanceof SynodException.Unavailable || failed instanceof SynodException.UnknownOutcome) {
+            return Optional.empty();
+        }
+        long event = ofEvent > 0 ? sequence : passed + 1;
+        return last.map(failure -> CursorRequest.Failure.of(event, failure.attempts(), failure.error()));
     }
 
     /** Counts and logs a failure. Returns the delay before the next attempt. */
@@ -38,6 +61,7 @@ final class DeliveryRetries {
         inRow++;
         var delay = retries.delay(inRow);
         try {
+            last = Optional.of(new Listeners.Failure(inRow, ErrorText.of(failed)));
             log(failed, delay);
         } catch (RuntimeException | Error notLogged) { // as with a full heap. The loop must go on
             told = "";
@@ -59,8 +83,16 @@ final class DeliveryRetries {
         if (failed instanceof DeliveryException) {
             withTrace(failed, trace -> LOG.warn(
                     "listener {} failed with event {} of {}, which is delivered again in {}; later events wait."
-                            + " Correct {}, or set synod.client.listener.skip-after to skip such events",
-                    listener.name(), sequence, listener.topic(), delay, listener.method(), trace));
+                            + " Correct {}, give it attempts and a deadLetter, or run: synod listeners skip {} {}",
+                    listener.name(), sequence, listener.topic(), delay, listener.method(), listener.topic(),
+                    listener.name(), trace));
+        } else if (failed instanceof FirstCursor.CursorDeletedException) {
+            LOG.warn(
+                    "listener {} has stopped: its cursor was deleted. It goes on when an instance starts, or after:"
+                            + " synod listeners move {} {} SEQUENCE --create",
+                    listener.name(), listener.topic(), listener.name());
+        } else if (failed instanceof MisusedAnnotationException) {
+            LOG.error("listener {} does not begin: {}", listener.name(), failed.getMessage());
         } else if (failed instanceof StaleReaderException) {
             LOG.warn(
                     "listener {} cannot move its cursor, which has a larger fencing token; trying again in {}. If the"
@@ -93,10 +125,11 @@ final class DeliveryRetries {
         }
     }
 
-    void skipped(Event event, DeliveryException failed) {
+    void gaveUp(Event event, DeliveryException failed) {
+        var outcome = listener.poison().map(poison -> "it is in " + poison.topic()).orElse("it has not been processed");
         withTrace(failed, trace -> LOG.error(
-                "listener {} skipped event {} of {}, {}, after {} failures: it has not been processed",
-                listener.name(), event.sequence(), event.topic(), event.id(), ofEvent, trace));
+                "listener {} skipped event {} of {}, {}, after {} failures: {}",
+                listener.name(), event.sequence(), event.topic(), event.id(), ofEvent, outcome, trace));
         none();
     }
 
@@ -118,6 +151,8 @@ final class DeliveryRetries {
 
     void none() {
         inRow = 0;
+        ofEvent = 0;
         told = "";
+        last = Optional.empty();
     }
 }

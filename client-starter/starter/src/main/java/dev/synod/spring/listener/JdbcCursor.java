@@ -10,6 +10,7 @@ import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -173,19 +175,48 @@ final class JdbcCursor implements CausalCursor {
     }
 
     @Override
+    public void moveTo(Reader reader, long sequence) {
+        alone.executeWithoutResult(status -> {
+            int moved = jdbc.update(
+                    "update " + table + " set passed = ?, moved_at = current_timestamp"
+                            + " where topic = ? and name = ? and token = ?",
+                    sequence, reader.topic(), reader.name(), reader.fencingToken());
+            if (moved == 0) {
+                throw notMoved(reader);
+            }
+        });
+    }
+
+    /** An application with its cursors in the cluster asks too, and may never have had the table. */
+    @Override
+    public List<String> listeners(String topic) {
+        try {
+            return jdbc.query(
+                    "select name from " + table + " where topic = ?", (columns, number) -> columns.getString(1), topic);
+        } catch (BadSqlGrammarException missing) {
+            return List.of();
+        } catch (CannotGetJdbcConnectionException failed) {
+            if (failed.getCause() instanceof IllegalStateException) {
+                return List.of(); // a routing DataSource needs a tenant, so it cannot have had cursors
+            }
+            throw failed;
+        }
+    }
+
+    @Override
     public void move(Reader reader, long sequence, Runnable work) {
-        moveIn(new TransactionTemplate(transactions), reader, sequence, work);
+        moveIn(new TransactionTemplate(transactions), reader, new Step(sequence - 1, sequence), work);
     }
 
     /** Spring ignores the isolation of a method that joins the cursor's transaction. */
     @Override
-    public void move(Reader reader, long sequence, Method listener, Runnable work) {
+    public void move(Reader reader, Step step, Method listener, Runnable work) {
         var together = new TransactionTemplate(transactions);
         var wanted = annotations.getTransactionAttribute(listener, listener.getDeclaringClass());
         if (wanted != null && joins(wanted) && wanted.getIsolationLevel() > Isolation.READ_COMMITTED.value()) {
             together.setIsolationLevel(wanted.getIsolationLevel());
         }
-        moveIn(together, reader, sequence, work);
+        moveIn(together, reader, step, work);
     }
 
     /** If the method commits by itself, each conflict of the cursor's transaction would repeat its writes. */
@@ -195,25 +226,29 @@ final class JdbcCursor implements CausalCursor {
                 && !StringUtils.hasText(wanted.getQualifier());
     }
 
-    private void moveIn(TransactionTemplate together, Reader reader, long sequence, Runnable work) {
+    private void moveIn(TransactionTemplate together, Reader reader, Step step, Runnable work) {
         var end = new AtomicReference<@Nullable Status>();
         try {
             together.executeWithoutResult(status -> {
                 requireSameDatabase(reader);
                 work.run();
                 TransactionEnd.afterCompletion(end::set);
-                pass(reader, sequence - 1, sequence);
+                pass(reader, step.after(), step.sequence());
             });
         } catch (RuntimeException failed) {
             if (end.get() == Status.COMMITTED) {
                 LOG.error("listener {} has committed event {} of {}, but a step after the commit failed and is not"
                         + " repeated. If the listener publishes an event, that may be lost",
-                        reader.name(), sequence, reader.topic(), failed);
+                        reader.name(), step.sequence(), reader.topic(), failed);
                 throw failed;
             }
-            boolean isRefused =
-                    failed instanceof UnexpectedRollbackException || failed instanceof DataIntegrityViolationException;
-            throw isRefused || (end.get() != null && isOfWork(failed))
+            if (failed instanceof UnexpectedRollbackException) {
+                throw new DeliveryException(
+                        "the listener's transaction is rollback-only, as after an exception that a @Transactional"
+                                + " method threw and the listener caught",
+                        failed);
+            }
+            throw failed instanceof DataIntegrityViolationException || (end.get() != null && isOfWork(failed))
                     ? new DeliveryException("the listener's transaction could not commit", failed)
                     : failed;
         }

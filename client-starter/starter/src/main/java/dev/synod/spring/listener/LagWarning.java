@@ -8,7 +8,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once if a listener is far behind, before its next event is deleted. */
+/** Warns once if a listener whose cursor holds no events is far behind, before its next event is deleted. */
 final class LagWarning {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
@@ -37,7 +37,7 @@ final class LagWarning {
     /** Called with each page. Looks at most once a second, and asks the cluster only after a long page. */
     void check(long passed, List<Event> page) {
         long now = dependencies.timers().nanos();
-        if (page.isEmpty() || now - nextCheck < 0) {
+        if (listener.holds() || page.isEmpty() || now - nextCheck < 0) {
             return;
         }
         nextCheck = now + INTERVAL.toNanos();

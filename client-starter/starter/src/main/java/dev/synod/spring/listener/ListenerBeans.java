@@ -10,15 +10,16 @@ import dev.synod.spring.Otherwise;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.aop.CallEnd;
-import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.boot.ElectionUser;
 import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.listener.SynodListenerProperties.Place;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -33,6 +34,8 @@ import org.springframework.util.ClassUtils;
 final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
 
     static final String ELECTION = Naming.LISTENER;
+
+    private static final int USUAL_ATTEMPTS = 3;
 
     private final ConfigurableListableBeanFactory beans;
     private final AnnotationTexts texts;
@@ -79,23 +82,10 @@ final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
                     "belongs to the bean " + bean + ", which is not a singleton, so no single instance can be called",
                     "Move the method to a singleton bean.");
         }
-        if (beans.getBeanNamesForType(CausalCursor.class, true, false).length == 0) {
-            throw new MisusedAnnotationException(
-                    method,
-                    "cannot store its cursor: synod.client.listener.cursor is database, but there is no single"
-                            + " DataSource with a transaction manager",
-                    "Add spring-boot-starter-jdbc and a DataSource, define a CausalCursor bean, or set"
-                            + " synod.client.listener.cursor=cluster.");
-        }
-        beans.getBean(CausalCursor.class).problem().ifPresent(problem -> {
-            throw new MisusedAnnotationException(
-                    method,
-                    "cannot store its cursor: " + problem,
-                    "Create the table with your migrations, set synod.client.cursor.initialize=always, or set"
-                            + " synod.client.listener.cursor=cluster.");
-        });
+        requireStore(method);
         var topic = resolved(method, "topic", annotation.topic());
-        var name = name(bean, method, annotation);
+        var origin = new ListenerOrigin(texts.constant("${spring.application.name:}"), bean, method.getName());
+        var name = name(origin, method, annotation);
         found.stream().filter(other -> other.name().equals(name)).findAny().ifPresent(other -> {
             throw new MisusedAnnotationException(
                     method,
@@ -103,16 +93,71 @@ final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
                     "Give one of them another name. Otherwise they would share one cursor.");
         });
         var called = ListenerMethod.of(beans.getBean(bean), method, target, ApplicationJson.in(beans));
-        return new Listener(topic, name, annotation.from(), annotation.whenTrimmed(), called);
+        return new Listener(
+                topic, name, origin, types(method, annotation), annotation.from(), annotation.whenTrimmed(),
+                poison(method, annotation, topic, name), called);
     }
 
-    private String name(String bean, Method method, CausalListener annotation) {
-        var name = texts.constant(annotation.name()).isEmpty() ? "" : resolved(method, "name", annotation.name());
-        if (name.isEmpty()) {
-            var application = texts.constant("${spring.application.name:}");
-            name = KeyNames.of((application.isEmpty() ? "" : application + ".") + bean + "." + method.getName());
+    private List<String> types(Method method, CausalListener annotation) {
+        var types = Stream.of(annotation.types()).map(texts::constant).map(String::strip).toList();
+        if (types.stream().anyMatch(type -> type.isEmpty() || type.contains("${"))) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has the types " + types + ", of which one is empty or names an unknown setting",
+                    "Name each type, as in types = {\"order.placed\", \"payment.*\"}.");
         }
-        if ((ELECTION + name).length() > 200 || name.startsWith("synod.")) {
+        // As people write a list in a setting. The whole text stays, since a type may contain a comma.
+        return types.stream()
+                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.split(",")).map(String::strip)))
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Listener.Poison> poison(Method method, CausalListener annotation, String topic, String name) {
+        if (annotation.attempts() == 0 && annotation.deadLetter().isEmpty()) {
+            return Optional.empty();
+        }
+        if (annotation.attempts() < 0) {
+            throw new MisusedAnnotationException(
+                    method, "has attempts = " + annotation.attempts(), "Use 1 or more, or leave it out.");
+        }
+        var aside = annotation.deadLetter().isEmpty()
+                ? name + ".dead"
+                : resolved(method, "deadLetter", annotation.deadLetter());
+        if (aside.equals(topic) || aside.startsWith(Listener.RESERVED)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has the deadLetter '" + aside + "', which is its own topic or one of the cluster's",
+                    "Name another topic, or leave it out for " + name + ".dead.");
+        }
+        int attempts = annotation.attempts() == 0 ? USUAL_ATTEMPTS : annotation.attempts();
+        return Optional.of(new Listener.Poison(attempts, aside));
+    }
+
+    private void requireStore(Method method) {
+        var store = Optional.ofNullable(beans.getBeanProvider(CausalCursor.class).getIfAvailable());
+        if (store.isEmpty() && beans.getBean(SynodListenerProperties.class).cursor() == Place.DATABASE) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "cannot store its cursor: synod.client.listener.cursor is database, but there is no single"
+                            + " DataSource with a transaction manager",
+                    "Add spring-boot-starter-jdbc and a DataSource, define a CausalCursor bean, or set"
+                            + " synod.client.listener.cursor=cluster.");
+        }
+        store.flatMap(CausalCursor::problem).ifPresent(problem -> {
+            throw new MisusedAnnotationException(
+                    method,
+                    "cannot store its cursor: " + problem,
+                    "Create the table with your migrations, set synod.client.cursor.initialize=always, or set"
+                            + " synod.client.listener.cursor=cluster.");
+        });
+    }
+
+    private String name(ListenerOrigin origin, Method method, CausalListener annotation) {
+        var name = texts.constant(annotation.name()).isEmpty()
+                ? origin.defaultName()
+                : resolved(method, "name", annotation.name());
+        if ((ELECTION + name).length() > 200 || name.startsWith(Listener.RESERVED)) {
             throw new MisusedAnnotationException(
                     method,
                     "has the listener name '" + name + "', which is too long or begins with 'synod.'",

@@ -35,9 +35,13 @@ final class ListenerLifecycle extends PhasedLifecycle
         this.patience = patience;
     }
 
-    /** Starts no listeners the first time, since the application is not ready yet. */
+    /** Only creates the cursors the first time, since the application is not ready yet. */
     @Override
     protected synchronized void begin() {
+        if (begun.isEmpty()) {
+            begun = listeners.get();
+            begun.forEach(ListenerParticipation::prepare);
+        }
         if (isReady) {
             listen();
         }
@@ -52,9 +56,6 @@ final class ListenerLifecycle extends PhasedLifecycle
     }
 
     private void listen() {
-        if (begun.isEmpty()) {
-            begun = listeners.get();
-        }
         begun.forEach(ListenerParticipation::begin);
     }
 

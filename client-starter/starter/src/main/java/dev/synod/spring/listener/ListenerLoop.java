@@ -6,14 +6,13 @@ import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Leadership;
 import dev.synod.client.SynodException;
 import dev.synod.client.TopicBounds;
-import dev.synod.spring.CausalListener.From;
 import dev.synod.spring.CausalListener.WhenTrimmed;
+import dev.synod.spring.listener.ClusterCursor.CursorMovedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,37 +20,57 @@ import org.slf4j.LoggerFactory;
  * Reads a topic for a listener while this process leads. It delivers the events one by one, in the order of the topic,
  * in which no event comes before its causes.
  *
- * <p>After a failure, the loop reads the cursor again: it may have moved although the answer was lost.
+ * <p>After a failure, the loop takes the cursor again: it may have moved although the answer was lost.
  */
 final class ListenerLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerLoop.class);
-    private static final Duration POLL = Duration.ofSeconds(30);
+
+    /** After so long without an event, the reader looks whether an operator has changed its cursor. */
+    private static final Duration POLL = Duration.ofSeconds(5);
+
+    /** The same between two attempts, when somebody is likely to do that. */
+    private static final Duration WHILE_FAILING = Duration.ofSeconds(1);
 
     private final Listener listener;
     private final ListenerDependencies dependencies;
     private final Leadership lead;
     private final CausalCursor.Reader reader;
-    private final TopicBounds bounds;
+    private final ReaderCursor cursor;
     private final ReaderPauses pauses;
     private final DeliveryRetries failures;
     private final LagWarning lag;
+    private final TypeCheck types;
+    private final Optional<DeadLetters> deadLetters;
+    private final AtomicLong givenUp;
 
-    /** Written only by the reading thread. */
-    private volatile OptionalLong position = OptionalLong.empty();
+    /** The last processed sequence; empty until the cursor has been taken. Written only by the reading thread. */
+    private volatile Optional<Long> position = Optional.empty();
 
-    /** Stays until the cursor is changed: it is still wrong when the topic has grown past it. */
-    private @Nullable CursorBeyondTopicException beyondTopic;
+    private volatile long lastRead;
+    private boolean isTaken;
 
-    ListenerLoop(Listener listener, Leadership lead, ListenerDependencies dependencies) {
+    /** Whether the next event may have a dead letter from an attempt that did not move the cursor. */
+    private boolean mayBeDead;
+
+    /** @param givenUp counts the events that it passes without processing them */
+    ListenerLoop(
+            Listener listener,
+            Leadership lead,
+            FirstCursor first,
+            AtomicLong givenUp,
+            ListenerDependencies dependencies) {
         this.listener = listener;
         this.dependencies = dependencies;
         this.lead = lead;
+        this.givenUp = givenUp;
         reader = new CausalCursor.Reader(listener.topic(), listener.name(), lead.fencingToken());
-        bounds = new TopicBounds(dependencies.events(), listener.topic());
+        cursor = new ReaderCursor(listener, reader, first, dependencies, this::goesOn);
         pauses = new ReaderPauses(dependencies.timers());
-        failures = new DeliveryRetries(listener, dependencies.retries());
+        failures = new DeliveryRetries(listener, dependencies.settings().retries());
         lag = new LagWarning(listener, dependencies);
+        types = new TypeCheck(listener, dependencies.events());
+        deadLetters = listener.poison().map(poison -> new DeadLetters(listener, poison.topic(), dependencies));
     }
 
     /** Reads in this thread until {@link #end}, or until the lead is lost. */
@@ -60,9 +79,10 @@ final class ListenerLoop {
             while (goesOn()) {
                 attempt();
             }
+            tell(cursor::flush);
         } finally {
             pauses.done();
-            dependencies.cursor().release(reader);
+            cursor.release();
         }
     }
 
@@ -76,9 +96,12 @@ final class ListenerLoop {
         return pauses.awaitDone(patience);
     }
 
-    /** The last processed sequence; empty if it has to be read again. */
-    Optional<Long> passed() {
-        return position.stream().boxed().findFirst();
+    /** Any thread may call this. */
+    Listeners.Progress progress() {
+        var passed = position;
+        var behind = passed.map(sequence -> Math.max(0, Math.max(lastRead, cursor.lastOfTopic()) - sequence));
+        return new Listeners.Progress(
+                listener.name(), listener.topic(), true, passed, behind, failures.last(), givenUp.get());
     }
 
     boolean goesOn() {
@@ -88,15 +111,17 @@ final class ListenerLoop {
     private void attempt() {
         try {
             // The thread belongs to a pool: start with an empty causal context, and leave none behind.
-            CausalContextHolder.runWith(CausalContext.EMPTY, () -> {
-                read();
-                flush();
-            });
+            CausalContextHolder.runWith(CausalContext.EMPTY, this::read);
+        } catch (CursorMovedException moved) {
+            isTaken = false;
+            failures.none();
         } catch (RuntimeException | Error failed) { // if this loop ended, its lead would keep all others from reading
-            position = OptionalLong.empty();
-            flushAfterFailure();
+            isTaken = false;
             if (goesOn()) {
-                pauses.pause(failures.next(failed));
+                var delay = failures.next(failed);
+                // Also so that a successor does not repeat the events before the failed one.
+                tell(() -> failures.report(failed, position.orElse(0L)).ifPresentOrElse(cursor::report, cursor::flush));
+                pause(delay);
             } else if (failed instanceof StaleReaderException) {
                 LOG.info("listener {} was taken over; its last transaction was rolled back", listener.name());
             } else {
@@ -106,76 +131,137 @@ final class ListenerLoop {
     }
 
     /** Without the lead, the cluster may be another one by now. A move would then skip its events. */
-    private void flush() {
-        if (lead.isValid()) {
-            dependencies.cursor().flush(reader);
+    private void tell(Runnable request) {
+        try {
+            if (lead.isValid()) {
+                CausalContextHolder.runWith(CausalContext.EMPTY, request);
+            }
+        } catch (RuntimeException | Error failed) {
+            LOG.debug("listener {} cannot reach its cursor in the cluster", listener.name(), failed);
         }
     }
 
-    /** So that a successor does not repeat the events before the failed one. */
-    private void flushAfterFailure() {
-        try {
-            CausalContextHolder.runWith(CausalContext.EMPTY, this::flush);
-        } catch (RuntimeException | Error failedToo) {
-            LOG.debug("listener {} cannot move its cursor", listener.name(), failedToo);
+    /** Ends early if an operator changes the cursor. */
+    private void pause(Duration delay) {
+        var left = delay;
+        while (left.compareTo(WHILE_FAILING) > 0 && goesOn()) {
+            pauses.pause(WHILE_FAILING);
+            left = left.minus(WHILE_FAILING);
+            if (isChangedMeanwhile()) {
+                failures.none();
+                return;
+            }
         }
+        pauses.pause(left);
     }
 
-    private void read() {
-        long passed = position.isPresent() ? position.getAsLong() : take();
-        position = OptionalLong.of(passed);
+    private boolean isChangedMeanwhile() {
         try {
-            var page = poll(passed);
-            if (page.isEmpty() && goesOn() && !dependencies.cursor().isTransactional()) {
-                dependencies.cursor().take(reader); // creates it again if it was deleted with its topic
-            }
-            for (var event : page) {
-                if (!goesOn()) {
-                    return;
-                }
-                deliver(event);
-            }
-            failures.none();
-        } catch (SynodException.Refused refused) {
-            if (listener.whenTrimmed() == WhenTrimmed.STOP) {
-                throw refused;
-            }
-            long first = TopicBounds.firstKept(refused);
-            if (goesOn()) {
-                goOnAt(first, passed);
-            }
-        }
-    }
-
-    private List<Event> poll(long passed) {
-        if (!pauses.enter()) {
-            return List.of();
-        }
-        try {
-            var page = dependencies.events().after(listener.topic(), passed, POLL);
-            lag.check(passed, page);
-            return page;
+            return pauses.enter() && CausalContextHolder.with(CausalContext.EMPTY, cursor::hasChanged);
+        } catch (RuntimeException | Error failed) {
+            return false; // the next attempt takes the cursor anyway
         } finally {
             pauses.leave();
         }
     }
 
-    private void deliver(Event event) {
-        if (dependencies.cursor().isTransactional()) {
-            raiseFence(event);
+    private void read() {
+        // A move that is put off ends the poll when it is due. An error stays until the next attempt has succeeded.
+        var untilMove = isTaken ? cursor.flushIfDue() : Optional.<Duration>empty();
+        if (!isTaken) {
+            take();
         }
+        var page = poll(position.orElseThrow(), untilMove.orElse(POLL));
+        for (var event : page) {
+            if (!goesOn()) {
+                return;
+            }
+            if (listener.wants(event.type())) {
+                deliver(event);
+            }
+        }
+        if (!goesOn()) {
+            return;
+        }
+        if (!page.isEmpty() && position.orElseThrow() < lastRead) { // the last ones were of other types
+            pass(lastRead);
+        }
+        failures.none();
+        if (page.isEmpty() && untilMove.isEmpty() && cursor.hasChanged()) {
+            throw new CursorMovedException();
+        }
+    }
+
+    private void take() {
+        var before = position;
+        position = Optional.of(cursor.take());
+        isTaken = true;
+        mayBeDead = true;
+        if (!before.equals(position)) {
+            failures.none();
+        }
+    }
+
+    private List<Event> poll(long passed, Duration wait) {
+        List<Event> page;
         try {
-            dependencies.cursor().move(reader, event.sequence(), listener.method().declared(), () -> call(event));
+            page = pauses.enter() ? dependencies.events().after(listener.topic(), passed, wait) : List.of();
+            lag.check(passed, page);
+        } catch (SynodException.Refused refused) {
+            if (listener.whenTrimmed() == WhenTrimmed.STOP) {
+                throw refused;
+            }
+            pauses.leave();
+            goOnAt(TopicBounds.firstKept(refused), passed);
+            return List.of();
+        } finally {
+            pauses.leave();
+        }
+        if (!page.isEmpty()) {
+            lastRead = page.get(page.size() - 1).sequence();
+        }
+        return page;
+    }
+
+    private void deliver(Event event) {
+        if (mayBeDead && deadLetters.filter(letters -> letters.has(event, cursor.revision())).isPresent()) {
+            pass(event.sequence());
+            failures.none();
+            return;
+        }
+        mayBeDead = false;
+        try {
+            types.require(event);
+            if (cursor.isTransactional()) {
+                raiseFence(event);
+            }
+            cursor.move(position.orElseThrow(), event.sequence(), () -> call(event));
+            position = Optional.of(event.sequence());
+            failures.passed(event);
         } catch (DeliveryException failed) {
-            if (!lead.isValid() || !failures.isEnough(event)) {
+            if (!failures.isEnough(event) || !goesOn()) {
                 throw failed;
             }
-            // If this fails too, the event is delivered again: the cause may not be the event.
-            dependencies.cursor().move(reader, event.sequence(), () -> {});
-            failures.skipped(event, failed);
+            giveUp(event, failed);
         }
-        position = OptionalLong.of(event.sequence());
-        failures.passed(event);
+    }
+
+    /** If a step fails, the event is delivered again: the cause of the failures may not be the event. */
+    private void giveUp(Event event, DeliveryException failed) {
+        deadLetters.ifPresent(letters -> {
+            cursor.requireStore();
+            cursor.flush(); // a successor looks for the dead letter of its first event only
+            letters.store(event, cursor.revision(), failures.ofEvent(), ErrorText.of(failed));
+        });
+        pass(event.sequence());
+        cursor.flush();
+        givenUp.incrementAndGet();
+        failures.gaveUp(event, failed);
+    }
+
+    private void pass(long sequence) {
+        cursor.move(position.orElseThrow(), sequence, () -> {});
+        position = Optional.of(sequence);
     }
 
     /** In the cursor's transaction, a new token would lock its guard row, and a pause would block the next reader. */
@@ -202,38 +288,13 @@ final class ListenerLoop {
         }
     }
 
-    private long take() {
-        var kept = dependencies.cursor().take(reader);
-        if (kept.isPresent()) {
-            requireInTopic(kept.getAsLong());
-            return kept.getAsLong();
-        }
-        long first = listener.from() == From.EARLIEST ? bounds.earliest() : bounds.latest(this::goesOn);
-        if (goesOn()) { // else the search for the last event may have ended early
-            dependencies.cursor().begin(reader, first);
-            LOG.info("listener {} had no cursor, and begins at event {} of {}",
-                    reader.name(), first + 1, reader.topic());
-        }
-        return first;
-    }
-
-    /** A row that was written by hand, or in another cluster with the same positions, may be beyond the topic. */
-    private void requireInTopic(long passed) {
-        if (beyondTopic == null || beyondTopic.passed() != passed) {
-            beyondTopic = bounds.hasReached(passed)
-                    ? null
-                    : new CursorBeyondTopicException(listener.topic(), passed, bounds.latest(this::goesOn));
-        }
-        if (beyondTopic != null) {
-            throw beyondTopic;
-        }
-    }
-
     private void goOnAt(long first, long passed) {
-        dependencies.cursor().skip(reader, first - 1);
-        position = OptionalLong.of(first - 1);
-        LOG.warn(
-                "listener {} has missed the events {} to {} of {}: they have been deleted",
-                listener.name(), passed + 1, first - 1, listener.topic());
+        if (goesOn()) {
+            cursor.skip(first - 1);
+            position = Optional.of(first - 1);
+            LOG.warn(
+                    "listener {} has missed the events {} to {} of {}: they have been deleted",
+                    listener.name(), passed + 1, first - 1, listener.topic());
+        }
     }
 }

@@ -13,9 +13,12 @@ import dev.synod.spring.aop.OuterLeases;
 import dev.synod.spring.json.ApplicationJson;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
@@ -31,6 +34,8 @@ final class ListenerMethod {
     private final Object bean;
     private final Method method;
     private final List<Argument> arguments;
+    private final Optional<ConvertedArgument> data;
+    private final Optional<Class<?>> dataClass;
     private final List<FencingAdvice> fencing;
     private final Class<?> target;
     private final Method declared;
@@ -41,6 +46,12 @@ final class ListenerMethod {
         this.method = method;
         this.arguments = arguments;
         this.fencing = fencing;
+        data = arguments.stream()
+                .filter(ConvertedArgument.class::isInstance)
+                .map(ConvertedArgument.class::cast)
+                .findAny();
+        dataClass = data.<Class<?>>map(argument -> ResolvableType.forType(argument.type()).toClass())
+                .filter(ListenerMethod::isForOneType);
         target = AopUtils.getTargetClass(bean);
         declared = AopUtils.getMostSpecificMethod(method, target);
         hasInnerLease = OuterLeases.isOuter(Leadership.class, declared);
@@ -72,7 +83,7 @@ final class ListenerMethod {
             } else {
                 ofData++;
                 var resolved = ResolvableType.forMethodParameter(method, parameter, target).getType();
-                arguments.add(dataAs(resolved, json));
+                arguments.add(new ConvertedArgument(resolved, json));
             }
         }
         if (ofData > 1) {
@@ -112,15 +123,45 @@ final class ListenerMethod {
         }
     }
 
-    private static Argument dataAs(Type type, ApplicationJson json) {
-        return (event, lead) -> {
+    private record ConvertedArgument(Type type, ApplicationJson json) implements Argument {
+
+        @Override
+        public @Nullable Object of(Event event, Leadership lead) {
             try {
                 return json.convert(event.data(), type);
             } catch (IllegalArgumentException unlike) {
                 throw new DeliveryException(
                         "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
             }
-        };
+        }
+    }
+
+    /** The class of the parameter for the data; empty if there is none, or if it is made for data of several types. */
+    Optional<Class<?>> dataClass() {
+        return dataClass;
+    }
+
+    /** A mapper can create an abstract class only if the data names a subclass. */
+    private static boolean isForOneType(Class<?> type) {
+        boolean isAbstract = Modifier.isAbstract(type.getModifiers()) && !type.isPrimitive() && !type.isArray();
+        return type != Object.class
+                && !Map.class.isAssignableFrom(type)
+                && !type.getName().contains(".jackson.databind.")
+                && (!isAbstract || Iterable.class.isAssignableFrom(type));
+    }
+
+    /** Why the event's data is not exactly what the parameter takes; empty if it is. */
+    Optional<RuntimeException> misfit(Event event) {
+        try {
+            data.ifPresent(argument -> argument.json().convertStrictly(event.data(), argument.type()));
+            return Optional.empty();
+        } catch (IllegalArgumentException unlike) {
+            return Optional.of(unlike);
+        }
+    }
+
+    boolean takesEvent() {
+        return List.of(method.getParameterTypes()).contains(Event.class);
     }
 
     /** The method in the bean's own class, which has the annotations. */

@@ -1,5 +1,6 @@
 package dev.synod.spring.listener;
 
+import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.SynodClient;
@@ -10,8 +11,11 @@ import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.fence.TableInitializer;
 import dev.synod.spring.fence.TableSchema;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -58,28 +62,56 @@ public final class SynodListenerAutoConfiguration {
                 return List.of();
             }
             var shared = dependencies(beans);
-            return listeners.all().stream().map(listener -> new ListenerParticipation(listener, shared)).toList();
+            var all = listeners.all();
+            return all.stream().map(listener -> new ListenerParticipation(listener, all, shared)).toList();
         };
         return new ListenerLifecycle(listening, settings.drainTimeout());
     }
 
     private static ListenerDependencies dependencies(ConfigurableListableBeanFactory beans) {
+        var client = beans.getBean(SynodClient.class);
+        var cluster = new AtomicReference<Optional<FirstPositions>>(Optional.empty());
+        client.onFirstPositions(firsts -> cluster.set(Optional.of(firsts)));
+        var store = Optional.ofNullable(beans.getBeanProvider(CausalCursor.class).getIfAvailable());
+        var former = beans.getBeanProvider(FormerStore.class).stream().filter(any -> store.isEmpty());
         return new ListenerDependencies(
                 beans.getBean(Elections.class),
                 beans.getBean(Events.class),
+                client,
+                beans.getBean(SynodSession.class),
                 beans.getBean(Timers.class),
-                beans.getBean(CausalCursor.class),
-                beans.getBean(SynodListenerProperties.class).retries(),
+                cluster::get,
+                store,
+                former.findFirst().flatMap(FormerStore::open),
+                beans.getBean(SynodListenerProperties.class),
                 beans.getBeanProvider(Deliveries.class).getIfAvailable(() -> (reader, event, call) -> call.run()));
     }
 
-    @Bean
-    @ConditionalOnMissingBean(CausalCursor.class)
-    @ConditionalOnProperty(
-            name = "synod.client.listener.cursor", havingValue = "cluster", matchIfMissing = true)
-    ClusterCursor synodClusterCursor(
-            SynodClient client, SynodSession session, Timers timers, SynodListenerProperties settings) {
-        return new ClusterCursor(client, session, timers, settings.commitInterval());
+    /** Where the cursors were before a switch to the cluster. */
+    interface FormerStore {
+
+        Optional<CausalCursor> open();
+    }
+
+    /** If the application has a database, whether or not its cursors are there. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(JdbcTemplate.class)
+    @ConditionalOnSingleCandidate(DataSource.class)
+    static class AnyDatabase {
+
+        @Bean
+        FormerStore synodFormerCursorStore(BeanFactory beans, Environment settings) {
+            return () -> Optional.ofNullable(beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique())
+                    .map(transactions -> cursorIn(transactions, beans, settings));
+        }
+
+        static JdbcCursor cursorIn(PlatformTransactionManager transactions, BeanFactory beans, Environment settings) {
+            var dataSource = beans.getBean(DataSource.class);
+            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
+            var cursor = new JdbcCursor(dataSource, schema, transactions, beans.getBean(Events.class));
+            beans.getBean(SynodClient.class).onFirstPositions(cursor::setCluster);
+            return cursor;
+        }
     }
 
     /** Cursors in the application's database. */
@@ -94,16 +126,8 @@ public final class SynodListenerAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(CausalCursor.class)
         @DependsOnDatabaseInitialization
-        JdbcCursor synodJdbcCursor(
-                DataSource dataSource,
-                PlatformTransactionManager transactions,
-                Events events,
-                SynodClient client,
-                Environment settings) {
-            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
-            var cursor = new JdbcCursor(dataSource, schema, transactions, events);
-            client.onFirstPositions(cursor::setCluster);
-            return cursor;
+        JdbcCursor synodJdbcCursor(PlatformTransactionManager transactions, BeanFactory beans, Environment settings) {
+            return AnyDatabase.cursorIn(transactions, beans, settings);
         }
 
         @Bean

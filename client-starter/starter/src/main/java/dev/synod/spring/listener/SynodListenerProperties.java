@@ -8,13 +8,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings for listeners of events.
  *
  * @param cursor Where the position of each listener is stored.
- * @param commitInterval How long a listener that is behind begins calls before it moves its cursor in the cluster. If
- *     its instance dies, these calls are repeated. With 0s, only one is, but the listener is no faster than one
- *     publishing thread.
+ * @param commitInterval How long a busy listener begins calls before it moves its cursor in the cluster. If its
+ *     instance dies, these calls are repeated, unless its cursor is in the database. With 0s, only one is, but the
+ *     listener is no faster than one publishing thread.
  * @param retryDelay Delay before a failed event is delivered again. It doubles after each further failure.
  * @param longestRetryDelay Longest delay between two deliveries of a failed event.
- * @param skipAfter Number of failures after which an event is skipped, or 0 to retry forever. Each exception of the
- *     method counts, also if a database or a service is down.
+ * @param skipAfter Number of failures after which an event is dropped, or 0 to retry forever, for listeners without
+ *     attempts. Each exception of the method counts, also if a database or a service is down.
  */
 @ConfigurationProperties("synod.client.listener")
 public record SynodListenerProperties(

@@ -44,6 +44,13 @@ public final class SynodActuatorAutoConfiguration {
         SynodHealth synodHealthIndicator(SynodSession session) {
             return new SynodHealth(session);
         }
+
+        @Bean
+        @ConditionalOnEnabledHealthIndicator("synod")
+        @ConditionalOnMissingBean
+        ListenerHealth synodListenersHealthIndicator(ObjectProvider<Listeners> listeners) {
+            return new ListenerHealth(listeners);
+        }
     }
 
     /** If endpoints are available. */

@@ -7,6 +7,7 @@ import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.listener.Deliveries;
+import dev.synod.spring.listener.Listeners;
 import dev.synod.spring.observability.ObservedBeans.ObservedDeliveries;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
@@ -90,6 +91,12 @@ public final class SynodObservationAutoConfiguration {
         @Bean
         BreakerMetrics synodBreakerMeters(ObjectProvider<SynodClient> clients) {
             return new BreakerMetrics(clients);
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        ListenerMetrics synodListenerMeters(ObjectProvider<Listeners> listeners) {
+            return new ListenerMetrics(listeners);
         }
     }
 }

@@ -71,8 +71,7 @@ class CursorApplicationTest {
     @Test
     void itIsTheClustersWhereNothingElseIsSaid() {
         plain.run(context -> assertThat(context)
-                .hasSingleBean(CausalCursor.class)
-                .hasSingleBean(ClusterCursor.class)
+                .doesNotHaveBean(CausalCursor.class)
                 .doesNotHaveBean("synodCursorTableInitializer"));
     }
 

@@ -10,9 +10,7 @@ import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
-import dev.synod.client.MachineTimers;
 import dev.synod.spring.CausalListener.From;
-import dev.synod.spring.CausalListener.WhenTrimmed;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.boot.SynodFenceAutoConfiguration;
@@ -163,7 +161,7 @@ class FencedListenerTest {
                 .findFirst()
                 .orElseThrow();
         var called = ListenerMethod.of(bean, declared, Orders.class, ApplicationJson.of(JsonMapper.shared()));
-        return new Listener("orders", name, From.EARLIEST, WhenTrimmed.STOP, called);
+        return BareLoop.listener(name, From.EARLIEST, called);
     }
 
     /** Reads in another thread, and leads until the end of its first call. */
@@ -176,22 +174,8 @@ class FencedListenerTest {
                 lead.isLost().set(true);
             }
         };
-        return CompletableFuture.runAsync(() -> loop(listener, lead, once), task -> new Thread(task).start());
-    }
-
-    private void loop(Listener listener, Lead lead, Deliveries deliveries) {
-        try (var timers = new MachineTimers()) {
-            var dependencies = new ListenerDependencies(
-                    election -> {
-                        throw new UnsupportedOperationException();
-                    },
-                    new OneEvent(name),
-                    timers,
-                    cursor,
-                    new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0),
-                    deliveries);
-            new ListenerLoop(listener, lead, dependencies).run();
-        }
+        var loop = new BareLoop(new OneEvent(name), cursor, once);
+        return CompletableFuture.runAsync(() -> loop.run(listener, lead), task -> new Thread(task).start());
     }
 
     private record OneEvent(String order) implements Events {

@@ -11,10 +11,8 @@ import dev.synod.api.event.Event;
 import dev.synod.client.Events;
 import dev.synod.client.Events.Publication;
 import dev.synod.client.Leadership;
-import dev.synod.client.MachineTimers;
 import dev.synod.client.TopicBounds;
 import dev.synod.spring.CausalListener.From;
-import dev.synod.spring.CausalListener.WhenTrimmed;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import java.math.BigDecimal;
@@ -50,8 +48,6 @@ class ListenerLoopTest {
     private boolean isLeading;
     private boolean losesLeadInMove;
     private int calls;
-    private int takes;
-    private int idleWaits;
 
     /** Events up to this one are only in an archive that does not answer. */
     private long archived;
@@ -63,17 +59,6 @@ class ListenerLoopTest {
 
         readUntil(LAST + 1);
         assertThat(cursor).hasValue(LAST);
-    }
-
-    /** Its topic may have been deleted with the cursor. The next reader would then begin as a new listener. */
-    @Test
-    void anIdleReaderTakesItsCursorAgainAfterEachWait() throws NoSuchMethodException {
-        cursor = OptionalLong.of(LAST);
-        idleWaits = 2;
-
-        readUntil(LAST + 1);
-
-        assertThat(takes).isEqualTo(3);
     }
 
     @Test
@@ -108,7 +93,7 @@ class ListenerLoopTest {
         logger.setLevel(Level.INFO);
         try {
             retries.next(failure);
-            retries.skipped(event, failure);
+            retries.gaveUp(event, failure);
             retries.passed(event);
         } finally {
             logger.setLevel(null);
@@ -124,7 +109,7 @@ class ListenerLoopTest {
         var failure = new DeliveryException("as the test says", new BrokenException());
 
         assertThat(retries.next(failure)).isPositive();
-        retries.skipped(Topic.event("orders", 6), failure);
+        retries.gaveUp(Topic.event("orders", 6), failure);
 
         assertThat(log).contains("newest failed with event", "newest skipped event 6", "BrokenException", "no order");
     }
@@ -164,25 +149,14 @@ class ListenerLoopTest {
     private Listener listener() throws NoSuchMethodException {
         var json = ApplicationJson.of(JsonMapper.shared());
         var method = ListenerMethod.of(this, Object.class.getMethod("toString"), getClass(), json);
-        return new Listener("orders", "newest", From.LATEST, WhenTrimmed.STOP, method);
+        return BareLoop.listener("newest", From.LATEST, method);
     }
 
     /** Leads until it has asked for this event, or waits for new ones. */
     private void readUntil(long sequence) throws NoSuchMethodException {
         leadEndsAt = sequence;
         isLeading = true;
-        try (var timers = new MachineTimers()) {
-            var dependencies = new ListenerDependencies(
-                    election -> {
-                        throw new UnsupportedOperationException();
-                    },
-                    new Topic(),
-                    timers,
-                    new Cursor(),
-                    new RetryPolicy(Duration.ofSeconds(1), Duration.ofSeconds(1), 0),
-                    (reader, event, call) -> calls++);
-            new ListenerLoop(listener(), new Lead(), dependencies).run();
-        }
+        new BareLoop(new Topic(), new Cursor(), (reader, event, call) -> calls++).run(listener(), new Lead());
     }
 
     /** Has one event on each page. */
@@ -197,8 +171,7 @@ class ListenerLoopTest {
         public List<Event> after(String topic, long sequence, Duration wait) {
             long next = sequence + 1;
             assertThat(next).as("an event that needs no archive").isGreaterThan(archived);
-            boolean isIdle = !wait.isZero() && idleWaits-- > 0;
-            isLeading &= isIdle || losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
+            isLeading &= losesLeadInMove || (wait.isZero() && (next > LAST || next < leadEndsAt));
             return next > LAST ? List.of() : List.of(event(topic, next));
         }
 
@@ -212,7 +185,6 @@ class ListenerLoopTest {
 
         @Override
         public OptionalLong take(Reader reader) {
-            takes++;
             return cursor;
         }
 

@@ -112,7 +112,7 @@ class ListenerMisuseTest {
                         "org.springframework.boot.sql", "org.springframework.transaction"))
                 .withBean("listener", Right.class)
                 .withPropertyValues("events=orders")
-                .run(context -> assertThat(context).hasNotFailed().hasSingleBean(ClusterCursor.class));
+                .run(context -> assertThat(context).hasNotFailed().hasSingleBean(Listeners.class));
     }
 
     @Test

@@ -168,6 +168,47 @@ class DashboardInBrowserTest {
         assertThat(http.get("/v1/locks/" + lock).json().path("holders")).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"LIGHT", "PHONE"})
+    void aStuckListenerShowsItsLagAndErrorAndCanSkipTheEvent(Look look) {
+        var topic = Http.unique("orders");
+        var cursor = "/v1/topics/" + topic + "/consumers/billing.invoices";
+        long revision = http.put(cursor, "{\"sequence\":0,\"store\":\"database\",\"revision\":0}").number("revision");
+        for (int event = 0; event < 3; event++) {
+            http.post("/v1/topics/" + topic + "/events", "{\"session\":\"" + session + "\",\"type\":\"placed\"}")
+                    .is(201);
+        }
+        http.put("/v1/topics/" + topic + "/consumers/mail", "{\"sequence\":3,\"holds\":false}").is(200);
+        var error = "java.lang.IllegalStateException: <b>no account</b> " + "x".repeat(200);
+        http.put(cursor, """
+                {"sequence":1,"revision":%d,"error":{"sequence":2,"attempts":4,"message":"%s"}}"""
+                .formatted(revision, error)).is(200);
+
+        var page = browser.open("#/listeners", look);
+        page.getByLabel("Search listeners").pressSequentially(topic);
+        assertThat(page.locator("tbody tr")).hasCount(2);
+        var row = page.locator("tbody tr").first();
+        assertThat(row.locator("[data-title=Unread]")).hasText("2");
+        assertThat(row).containsText(Pattern.compile("fails with event 2 for .*, 4 attempts"));
+        assertThat(row.locator("code")).hasText(error);
+        assertThat(button(page, "Skip the event")).hasCount(0);
+        assertThat(page.evaluate("document.querySelector('table').offsetWidth <= innerWidth")).isEqualTo(true);
+
+        button(page, "Operate").click();
+        assertThat(button(page, "Skip the event")).isVisible();
+        Browser.picture(page, "listeners-" + look);
+        button(page, "Skip the event").click();
+        page.locator("dialog .primary").click();
+        assertThat(row).containsText("moved, which the listener has not confirmed yet");
+        assertThat(http.get(cursor).number("sequence")).isEqualTo(2);
+
+        row.getByRole(AriaRole.LINK).click();
+        assertThat(page.getByLabel("Listeners").locator("tbody tr")).hasCount(2);
+        button(page, "Delete the cursor").first().click();
+        page.locator("dialog .primary").click();
+        assertThat(page.getByLabel("Listeners").locator("tbody tr")).hasCount(1);
+    }
+
     @Test
     void saysWhyAndWhatToDoIfTheInstanceKnows() {
         var page = browser.open("", Look.LIGHT);
@@ -191,7 +232,9 @@ class DashboardInBrowserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "#/locks", "#/elections", "#/sessions", "#/jobs", "#/topics", "#/topics/synod.locks"})
+    @ValueSource(strings = {
+        "", "#/locks", "#/elections", "#/sessions", "#/jobs", "#/topics", "#/topics/synod.locks", "#/listeners"
+    })
     void hasNoSeriousFaultForPeopleWhoCannotSeeOrUseNoMouse(String address) {
         var page = browser.open(address, Look.LIGHT);
         assertThat(page.locator("#connection")).hasText("Live");

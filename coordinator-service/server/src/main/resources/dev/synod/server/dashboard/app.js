@@ -14,6 +14,7 @@ const PAGES = {
   sessions: {title: 'Sessions', module: './sessions.js'},
   jobs: {title: 'Jobs', module: './jobs.js'},
   topics: {title: 'Topics', module: './topics.js'},
+  listeners: {title: 'Listeners', module: './listeners.js'},
   diagram: {title: 'Diagram', module: './diagram.js', scripts: ['lib/d3.js'], styles: ['diagram.css']},
 };
 

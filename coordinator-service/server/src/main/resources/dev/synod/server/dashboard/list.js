@@ -18,8 +18,9 @@ const PAUSE = 20;
  * @param {string} list.about one sentence on what is listed
  * @param {string} list.field the name of the listing in the API: `locks` of GET /v1/locks
  * @param {string} list.topic the topic whose events change the list; empty if any can
- * @param {Object<string, string>} list.orders what the API's parameter `sort` takes, with words for it
- * @param {Array<{title: string, cell: function, number: boolean}>} list.columns
+ * @param {Object<string, string>} [list.orders] what the API's parameter `sort` takes, with words for it
+ * @param {string} [list.prefixOf] set if the API has no `search`: the kind of name whose beginning it takes instead
+ * @param {Array<{title: string, cell: function, number?: boolean}>} list.columns
  * @param {function(object): string} list.name
  * @param {string} list.nothing what an empty list means
  * @returns {function()} ends it
@@ -86,7 +87,9 @@ class ListPage {
 
   draw(entries, next) {
     replace(this.table, entries.length ? table(this.list, entries) : element('p', {class: 'empty'},
-      this.search ? `No name contains "${this.search}".` : this.list.nothing));
+      !this.search ? this.list.nothing : this.list.prefixOf
+        ? `Nothing has a ${this.list.prefixOf} that begins with "${this.search}".`
+        : `No name contains "${this.search}".`));
     const first = this.after.length * LIMIT + 1;
     const hasPages = Boolean(next) || this.after.length > 0;
     replace(this.count, hasPages && entries.length ? `${number(first)} to ${number(first + entries.length - 1)}` : '');
@@ -124,9 +127,10 @@ class ListPage {
   }
 }
 
-function query({search, sort, prefix, after}) {
+function query({list, search, sort, prefix, after}) {
   const query = new URLSearchParams({limit: LIMIT, consistency: 'local'});
-  for (const [name, value] of Object.entries({search, prefix, after: after.at(-1)})) {
+  const names = list.prefixOf ? {prefix: search || prefix} : {search, prefix};
+  for (const [name, value] of Object.entries({...names, after: after.at(-1)})) {
     if (value) {
       query.set(name, value);
     }
@@ -141,17 +145,19 @@ function controls(list, page) {
   let typing;
   return element('form', {class: 'controls', role: 'search', onsubmit: (event) => event.preventDefault()},
     element('input', {
-      type: 'search', value: page.search, placeholder: 'Search names', 'aria-label': `Search ${list.field}`,
+      type: 'search', value: page.search, 'aria-label': `Search ${list.title.toLowerCase()}`,
+      placeholder: list.prefixOf ? `Beginning of the ${list.prefixOf}` : 'Search names',
       autocomplete: 'off', spellcheck: 'false', oninput: (event) => {
         clearTimeout(typing);
         typing = setTimeout(() => page.change({search: event.target.value.trim()}), TYPING_MILLIS);
       }}),
-    element('label', {}, 'Order ', element('select', {onchange: (event) => page.change({sort: event.target.value})},
+    list.orders && element('label', {}, 'Order ', element('select',
+      {onchange: (event) => page.change({sort: event.target.value})},
       Object.entries({name: 'by name', ...list.orders}).map(([value, text]) =>
         element('option', {value, selected: value === page.sort}, text)))));
 }
 
-function table(list, entries) {
+export function table(list, entries) {
   return element('table', {},
     element('thead', {}, element('tr', {}, list.columns.map((column) =>
       element('th', {scope: 'col', class: column.number ? 'number' : null}, column.title)))),

@@ -4,6 +4,7 @@ import {element, replace} from './dom.js';
 import {sentence, when} from './events.js';
 import {link, number} from './format.js';
 import {showList} from './list.js';
+import {listenerTable} from './listeners.js';
 import {follow} from './live.js';
 
 const NEWEST = 50;
@@ -31,6 +32,7 @@ function all(main, route, api) {
 
 function one(main, route, api) {
   const events = element('div', {class: 'table cards'});
+  const listeners = element('section', {'aria-label': 'Listeners', hidden: true});
   let shown = [];
   let shownThrough = -1;
   let isReading = false;
@@ -41,6 +43,9 @@ function one(main, route, api) {
     }
     isReading = true;
     try {
+      const {consumers} = await api.get(`/v1${api.path('topics', route.name, 'consumers')}?consistency=local`);
+      replace(listeners, element('h2', {}, 'Listeners'), listenerTable(consumers, api), element('h2', {}, 'Events'));
+      listeners.hidden = consumers.length === 0;
       const query = new URLSearchParams({prefix: route.name, limit: 1, consistency: 'local'});
       const {topics} = await api.get(`/v1/topics?${query}`);
       const topic = topics.find((found) => found.topic === route.name) ?? {firstSequence: 1, lastSequence: 0};
@@ -61,6 +66,7 @@ function one(main, route, api) {
     element('p', {class: 'path'}, element('a', {href: '#/topics'}, 'Topics'), ' / '),
     element('div', {class: 'head'}, element('h1', {}, route.name),
       element('a', {href: `#/diagram?topic=${encodeURIComponent(route.name)}`}, 'Show as a diagram')),
+    listeners,
     element('p', {class: 'muted'}, `The newest ${NEWEST} events, newest first.`),
     events);
   read();

@@ -1,0 +1,38 @@
+package dev.synod.spring.observability;
+
+import dev.synod.spring.listener.Listeners;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+
+/** Shows the lag and the last error of the listeners for which this process reads. Sends no request. */
+record ListenerHealth(ObjectProvider<Listeners> listeners) implements HealthIndicator {
+
+    /**
+     * Not DOWN: one bad event would have each instance restarted or taken out of service in turn, as soon as it reads.
+     */
+    private static final Status FAILING = new Status("FAILING");
+
+    @Override
+    public Health health() {
+        var all = listeners.stream().flatMap(each -> each.progress().stream()).toList();
+        var health = Health.status(all.stream().anyMatch(one -> one.failure().isPresent()) ? FAILING : Status.UP);
+        all.forEach(one -> health.withDetail(one.listener(), details(one)));
+        return health.build();
+    }
+
+    private static Map<String, Object> details(Listeners.Progress listener) {
+        var details = new LinkedHashMap<String, Object>();
+        details.put("topic", listener.topic());
+        details.put("reads", listener.reads());
+        listener.lag().ifPresent(lag -> details.put("lag", lag));
+        listener.failure().ifPresent(failure -> {
+            details.put("attempts", failure.attempts());
+            details.put("error", failure.error());
+        });
+        return details;
+    }
+}
