@@ -33,6 +33,10 @@ class PrintedAnswersTest {
             {"id":1,"role":"voter","state":"following"},{"id":2,"role":"voter","state":"presiding"},
             {"id":3,"role":"voter","state":"following"},{"id":9,"role":"observer","state":"following"}]}""";
 
+    /** What each event has, to put before other fields. */
+    private static final String STAMPED = """
+            "stamp":{"process":"p","lamport":1,"vector":{"p":1}},"publishedAt":"2026-12-24T03:00:00Z",""";
+
     private final FakeInstance instance = new FakeInstance();
 
     @AfterEach
@@ -62,6 +66,15 @@ class PrintedAnswersTest {
 
         assertThat(instance.run("locks").said()).contains("billing-0@1042 (released, 2d 1h left)");
         assertThat(instance.run("locks", "ledger").said()).contains("held (released, 2d 1h left)");
+    }
+
+    @Test
+    void whatANewerReleaseAddsIsPassedOnAsJsonAndBreaksNoTable() {
+        var newer = ledger.replace("\"state\":\"held\"", "\"state\":\"lent\",\"lender\":[1.50]");
+        instance.answers("GET /v1/locks/ledger", newer);
+
+        assertThat(instance.run("locks", "ledger").said()).containsPattern("billing-0@1042 +- +exclusive");
+        assertThat(instance.run("locks", "ledger", "--output=json").said().strip()).isEqualTo(newer);
     }
 
     @Test
@@ -318,9 +331,9 @@ class PrintedAnswersTest {
     void onlyAVoterSaysThatItNeverHeardThePresident() {
         instance.answers("GET /v1/cluster", AT_A_SIDECAR).answers("GET /actuator/health/readiness", "{}");
 
-        assertThat(instance.run("status").said()).containsPattern("presiding +- +- +-\n").doesNotContain("never");
+        assertThat(instance.run("status").said()).containsPattern("presiding +0 +- +-\n").doesNotContain("never");
         instance.answers("GET /v1/cluster", AT_A_SIDECAR.replace("\"self\":9", "\"self\":1"));
-        assertThat(instance.run("status").said()).containsPattern("presiding +- +- +never\n");
+        assertThat(instance.run("status").said()).containsPattern("presiding +0 +- +never\n");
     }
 
     @Test
@@ -447,7 +460,7 @@ class PrintedAnswersTest {
     @Test
     void anEventHasNoControlCharacters() {
         instance.answers("GET /v1/topics/t/events?limit=1000", """
-                        {"events":[{"key":"a\\u001b[2J\\nb","data":"c\\u009b2J"}],"next":1}""")
+                        {"events":[{%s"key":"a\\u001b[2J\\nb","data":"c\\u009b2J"}],"next":1}""".formatted(STAMPED))
                 .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}");
 
         assertThat(instance.run("events", "t").said().strip()).contains("a [2J b", "c 2J");
@@ -471,7 +484,7 @@ class PrintedAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"\\u007F", "\\u009B", "\\u2028", "\\u202E", "\\u2067"})
     void whatATerminalWouldObeyIsASpaceInTextAndAnEscapeInJson(String escape) {
-        var json = "{\"data\":\"a" + escape + "b\"}";
+        var json = "{" + STAMPED + "\"data\":\"a" + escape + "b\"}";
         instance.answers("GET /v1/topics/t/events?limit=1000", "{\"events\":[" + json + "],\"next\":1}")
                 .answers("GET /v1/topics/t/events?limit=1000&after=1", "{\"events\":[],\"next\":1}")
                 .answers("GET /v1/elections/e", json);

@@ -1,5 +1,6 @@
 package dev.synod.server.cli.bench;
 
+import dev.synod.api.Session;
 import dev.synod.api.http.HttpConnection;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
@@ -51,8 +52,8 @@ final class BenchClient {
     /** Opens the session. If the outcome is unknown, another call does not open a second one. */
     void open() throws IOException {
         var request = Map.of("process", own, "ttl", ttl.toMillis() + "ms");
-        var reply = instances.getFirst().postOnce("/v1/sessions", request, own, WITHIN).orRefuse();
-        session = Optional.of(reply.json().path("id").asString());
+        var reply = instances.getFirst().postOnce("/v1/sessions", request, own, WITHIN);
+        session = Optional.of(reply.as(Session.class).id());
     }
 
     /** Sends what the workload asks for: one request, or two for a lock. */

@@ -1,7 +1,7 @@
 package dev.synod.server.cli.bench;
 
-import dev.synod.server.cli.http.ClusterOptions;
 import dev.synod.server.cli.http.InstanceClient;
+import dev.synod.server.cli.http.InstanceOptions;
 import dev.synod.server.cli.output.OutputOptions;
 import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.process.StopSignal;
@@ -78,7 +78,7 @@ public final class BenchCommand implements Callable<Integer> {
     private List<String> workloads = List.of();
 
     @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
+    private InstanceOptions cluster = new InstanceOptions();
 
     @Option(
             names = "--clients",
@@ -124,7 +124,7 @@ public final class BenchCommand implements Callable<Integer> {
         check(!warmUp.isNegative() && warmUp.compareTo(LONGEST) <= 0, "--warm-up must be at most 1h");
         check(plot.map(BenchCommand::isWritable).orElse(true), "--plot must be a file in a folder that you may write");
         var wanted = wanted();
-        var instances = cluster.instances();
+        var instances = cluster.instance().each();
         return StopSignal.interrupts(() -> run(wanted, instances));
     }
 

@@ -1,13 +1,16 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Candidate;
+import dev.synod.api.Election;
+import dev.synod.api.ElectionPage;
+import dev.synod.api.TransferLeadRequest;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Shows who leads; makes another candidate the leader. */
 @Command(
@@ -28,10 +31,10 @@ import tools.jackson.databind.JsonNode;
             "  synod why election reports"
         },
         subcommands = ElectionsCommand.Transfer.class)
-public final class ElectionsCommand extends ListingCommand {
+public final class ElectionsCommand extends ListingCommand<ElectionPage> {
 
     ElectionsCommand() {
-        super("elections");
+        super("elections", ElectionPage.class);
     }
 
     @Override
@@ -40,15 +43,19 @@ public final class ElectionsCommand extends ListingCommand {
     }
 
     @Override
-    void row(TextTable table, JsonNode election) {
-        var leader = election.path("leader");
-        table.row(
-                TextTable.text(election.path("election")),
-                TextTable.text(leader.path("candidate")),
-                TextTable.text(leader.path("session")),
-                TextTable.text(election.path("term")),
-                String.valueOf(election.path("candidates").size()),
-                TextTable.text(leader.path("value")));
+    void addRows(TextTable table, ElectionPage page) {
+        page.elections().forEach(election -> table.row(
+                election.election(),
+                election.leader().map(Candidate::candidate),
+                election.leader().map(Candidate::session),
+                election.term(),
+                election.candidates().size(),
+                election.leader().map(Candidate::value)));
+    }
+
+    @Override
+    Optional<String> next(ElectionPage page) {
+        return page.next();
     }
 
     @Override
@@ -58,16 +65,15 @@ public final class ElectionsCommand extends ListingCommand {
 
     @Override
     void showOne(InstanceClient instance, String one) throws IOException {
-        var election = instance.get("/v1/elections/" + encoded(one), WITHIN).orRefuse().json();
-        print(election, () -> {
+        print(instance.get("/v1/elections/" + encoded(one), WITHIN), Election.class, election -> {
             var table = new TextTable("CANDIDATE", "STATE", "SESSION", "PRIORITY", "TERM", "VALUE");
-            election.path("candidates").forEach(candidate -> table.row(
-                    TextTable.text(candidate.path("candidate")),
-                    TextTable.text(candidate.path("state")),
-                    TextTable.text(candidate.path("session")),
-                    TextTable.text(candidate.path("priority")),
-                    TextTable.text(candidate.path("term")),
-                    TextTable.text(candidate.path("value"))));
+            election.candidates().forEach(candidate -> table.row(
+                    candidate.candidate(),
+                    candidate.state(),
+                    candidate.session(),
+                    candidate.priority(),
+                    candidate.term(),
+                    candidate.value()));
             return table.isEmpty()
                     ? "The election " + one + " has no candidates, so nobody leads.\n"
                     : table.fitting(terminal());
@@ -98,7 +104,7 @@ public final class ElectionsCommand extends ListingCommand {
 
         @Override
         public Integer call() throws IOException {
-            var body = Map.of("to", candidate, "reason", reason.text());
+            var body = new TransferLeadRequest(Optional.of(candidate), Optional.of(reason.text()));
             instance().post("/v1/elections/" + encoded(election) + "/transfer", body, WITHIN).orRefuse();
             out().println(candidate + " leads " + election);
             return 0;

@@ -1,5 +1,7 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.event.Event;
+import dev.synod.api.event.EventPage;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.http.WaitingRequest;
@@ -8,6 +10,7 @@ import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -62,14 +65,16 @@ public final class EventsCommand extends PrintingCommand {
         boolean isAny = false;
         while (!out.checkError()) {
             var reply = nextPage(instance).orRefuse();
-            var events = reply.json().path("events");
-            if (!events.isArray()) {
+            var json = reply.json().path("events");
+            var page = reply.ifReadable(EventPage.class);
+            if (page.isEmpty() || !json.isArray()) {
                 err().println("synod: cannot read the events of " + topic + " after "
                         + after.orElse(0L) + ". Read them with curl, or skip them with --after");
                 return ExitCode.REFUSED;
             }
-            show(events, out);
-            after = Optional.of(reply.json().path("next").asLong());
+            var events = page.get().events();
+            show(events, json, out);
+            after = Optional.of(page.get().next());
             if (events.isEmpty() && !follow) {
                 if (!isAny) {
                     err().println("synod: the topic " + topic + " has no such events; synod topics lists all topics");
@@ -99,29 +104,31 @@ public final class EventsCommand extends PrintingCommand {
         return path.toString();
     }
 
-    private void show(JsonNode events, PrintWriter out) {
-        for (var event : events) {
+    /** @param json the same events, as they came */
+    private void show(List<Event> events, JsonNode json, PrintWriter out) {
+        for (int i = 0; i < events.size(); i++) {
+            var event = events.get(i);
             // The server's filter does not move on after the last match, so on a busy topic --follow would get 410.
-            if (!follow || (matches(type, event.path("type")) && matches(key, event.path("key")))) {
-                out.println(isJson() ? Terminal.printableJson(event) : Terminal.printable(line(event)));
+            if (!follow || (matches(type, Optional.of(event.type())) && matches(key, event.key()))) {
+                out.println(isJson() ? Terminal.printableJson(json.path(i)) : Terminal.printable(line(event)));
             }
         }
         out.flush();
     }
 
-    private static boolean matches(Optional<String> wanted, JsonNode field) {
-        return wanted.isEmpty() || wanted.equals(field.stringValueOpt());
+    private static boolean matches(Optional<String> wanted, Optional<String> field) {
+        return wanted.isEmpty() || wanted.equals(field);
     }
 
-    static String line(JsonNode event) {
+    private static String line(Event event) {
         return String.join(
                 "  ",
-                event.path("sequence").asString(),
-                event.path("publishedAt").asString(),
-                event.path("type").asString(),
-                event.path("key").asString("-"),
-                event.path("id").asString(),
-                "lamport=" + event.path("stamp").path("lamport").asString(),
-                event.path("data").toString());
+                String.valueOf(event.sequence()),
+                event.publishedAt().toString(),
+                event.type(),
+                event.key().orElse("-"),
+                event.id(),
+                "lamport=" + event.stamp().lamport().time(),
+                HttpReply.text(event.data()));
     }
 }

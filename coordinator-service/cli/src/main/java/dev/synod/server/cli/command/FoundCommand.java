@@ -1,9 +1,10 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.FoundRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,7 +37,7 @@ public final class FoundCommand extends InstanceCommand {
 
     @Override
     public Integer call() throws IOException {
-        instance().post("/v1/cluster/founding", Map.of("without", without), WITHIN).orRefuse();
+        instance().post("/v1/cluster/founding", new FoundRequest(Optional.of(without)), WITHIN).orRefuse();
         out().println("founded without " + without);
         return 0;
     }

@@ -44,9 +44,9 @@ public abstract class InstanceCommand implements Callable<Integer> {
         return parsed != null && parsed.hasMatchedOption("--url");
     }
 
-    /** Whether the instance shows an empty list in this field; false if {@link #readForHint} gets no such answer. */
-    protected final boolean isShownEmpty(String path, String field) throws InterruptedIOException {
-        return readForHint(path).filter(reply -> reply.ok() && reply.json().path(field).isEmpty()).isPresent();
+    /** The record at this path, if {@link #readForHint(String)} gets it. */
+    protected final <T> Optional<T> readForHint(String path, Class<T> type) throws InterruptedIOException {
+        return readForHint(path).flatMap(reply -> reply.ifReadable(type));
     }
 
     /** Reads for a hint, which must not keep a verb from its action. Empty if there is no answer soon. */

@@ -1,14 +1,18 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.JobPage;
+import dev.synod.api.JobPause;
+import dev.synod.api.PauseRequest;
+import dev.synod.api.Run;
+import dev.synod.api.RunPage;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Shows the jobs that run once in the whole cluster, or the runs of one. */
 @Command(
@@ -22,10 +26,10 @@ import tools.jackson.databind.JsonNode;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:done", "69:no instance answered", "77:the instance refused; the message says why"},
         footer = {"", "Examples:", "  synod jobs --prefix billing.", "  synod why job billing.invoices"})
-public final class JobsCommand extends ListingCommand {
+public final class JobsCommand extends ListingCommand<JobPage> {
 
     JobsCommand() {
-        super("jobs");
+        super("jobs", JobPage.class);
     }
 
     @Override
@@ -34,13 +38,18 @@ public final class JobsCommand extends ListingCommand {
     }
 
     @Override
-    void row(TextTable table, JsonNode job) {
-        table.row(
-                TextTable.text(job.path("job")),
-                TextTable.text(job.path("newest").path("firing")),
-                TextTable.text(job.path("newest").path("state")),
-                TextTable.text(job.path("paused").path("by")),
-                TextTable.text(job.path("paused").path("reason")));
+    void addRows(TextTable table, JobPage page) {
+        page.jobs().forEach(job -> table.row(
+                job.job(),
+                job.newest().map(Run::firing),
+                job.newest().map(Run::state),
+                job.paused().map(JobPause::by),
+                job.paused().map(JobPause::reason)));
+    }
+
+    @Override
+    Optional<String> next(JobPage page) {
+        return page.next();
     }
 
     @Override
@@ -50,22 +59,22 @@ public final class JobsCommand extends ListingCommand {
 
     @Override
     void showOne(InstanceClient instance, String one) throws IOException {
-        var runs = instance.get("/v1/jobs/" + encoded(one) + "/runs?limit=20", WITHIN).orRefuse().json();
-        print(runs, () -> {
+        print(instance.get("/v1/jobs/" + encoded(one) + "/runs?limit=20", WITHIN), RunPage.class, page -> {
             var table = new TextTable("FIRING", "STATE", "RUNNER", "ATTEMPT", "STARTED", "DETAIL");
-            runs.path("runs").forEach(run -> table.row(
-                    TextTable.text(run.path("firing")),
-                    TextTable.text(run.path("state")),
-                    TextTable.text(run.path("runner")),
-                    run.path("attempt").asString() + " of " + run.path("maxAttempts").asString(),
-                    Age.since(run.path("claimedAt")) + " ago",
-                    TextTable.text(run.path("detail"))));
+            page.runs().forEach(run -> table.row(
+                    run.firing(),
+                    run.state(),
+                    run.runner(),
+                    run.attempt() + " of " + run.maxAttempts(),
+                    Age.since(run.claimedAt()) + " ago",
+                    run.detail()));
             return table.isEmpty() ? "The job " + one + " has no runs.\n" : table.fitting(terminal());
         });
     }
 
     private static void warnIfUnknown(InstanceCommand verb, String job) throws IOException {
-        if (verb.isShownEmpty("/v1/jobs/" + encoded(job) + "/runs?limit=1", "runs")) {
+        var newest = verb.readForHint("/v1/jobs/" + encoded(job) + "/runs?limit=1", RunPage.class);
+        if (newest.filter(page -> page.runs().isEmpty()).isPresent()) {
             verb.out().println("This job has no runs. Is its name right? synod jobs lists all jobs.");
         }
     }
@@ -96,7 +105,7 @@ public final class JobsCommand extends ListingCommand {
 
         @Override
         public Integer call() throws IOException {
-            instance().put(pause(job), Map.of("reason", reason.text()), WITHIN).orRefuse();
+            instance().put(pause(job), new PauseRequest(Optional.of(reason.text())), WITHIN).orRefuse();
             out().println("paused " + job);
             warnIfUnknown(this, job);
             return 0;

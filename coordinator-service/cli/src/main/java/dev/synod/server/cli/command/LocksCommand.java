@@ -1,7 +1,10 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Explanation;
+import dev.synod.api.Hold;
+import dev.synod.api.Lock;
+import dev.synod.api.LockPage;
 import dev.synod.api.ProblemType;
-import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
 import dev.synod.server.cli.output.Terminal;
@@ -12,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Shows who holds which lock, and who waits; breaks a lock. */
 @Command(
@@ -33,10 +35,10 @@ import tools.jackson.databind.JsonNode;
             "  synod why lock ledger"
         },
         subcommands = LocksCommand.Break.class)
-public final class LocksCommand extends ListingCommand {
+public final class LocksCommand extends ListingCommand<LockPage> {
 
     LocksCommand() {
-        super("locks");
+        super("locks", LockPage.class);
     }
 
     @Override
@@ -45,22 +47,29 @@ public final class LocksCommand extends ListingCommand {
     }
 
     @Override
-    void row(TextTable table, JsonNode lock) {
-        var holders = lock.path("holders");
-        var more = holders.size() > 1 ? " and " + (holders.size() - 1) + " more" : "";
-        table.row(
-                TextTable.text(lock.path("lock")),
-                TextTable.text(lock.path("mode")),
-                TextTable.text(holders.path(0).path("session")) + more + kept(holders.path(0)),
-                Age.since(holders.path(0).path("grantedAt")),
-                String.valueOf(lock.path("waiting").size()),
-                TextTable.text(lock.path("fencingToken")));
+    void addRows(TextTable table, LockPage page) {
+        for (var lock : page.locks()) {
+            var first = lock.holders().stream().findFirst();
+            var more = lock.holders().size() > 1 ? " and " + (lock.holders().size() - 1) + " more" : "";
+            table.row(
+                    lock.lock(),
+                    lock.mode(),
+                    first.map(hold -> hold.session() + more + kept(hold)),
+                    first.flatMap(Hold::grantedAt).map(Age::since),
+                    lock.waiting().size(),
+                    lock.fencingToken());
+        }
     }
 
     /** Says until when a hold lasts that has an end time. */
-    private static String kept(JsonNode hold) {
-        var done = hold.path("released").asBoolean(false) ? "released, " : "";
-        return hold.has("keptUntil") ? " (" + done + Age.until(hold.path("keptUntil")) + " left)" : "";
+    private static String kept(Hold hold) {
+        var done = hold.released().orElse(false) ? "released, " : "";
+        return hold.keptUntil().map(end -> " (" + done + Age.until(end) + " left)").orElse("");
+    }
+
+    @Override
+    Optional<String> next(LockPage page) {
+        return page.next();
     }
 
     @Override
@@ -70,24 +79,19 @@ public final class LocksCommand extends ListingCommand {
 
     @Override
     void showOne(InstanceClient instance, String one) throws IOException {
-        var lock = instance.get("/v1/locks/" + encoded(one), WITHIN).orRefuse().json();
-        var delay = isJson() || !lock.path("holders").isEmpty() ? "" : delayNote(one);
-        print(lock, () -> {
+        var reply = instance.get("/v1/locks/" + encoded(one), WITHIN);
+        var lock = reply.as(Lock.class);
+        var delay = isJson() || !lock.holders().isEmpty() ? "" : delayNote(one);
+        print(reply.json(), () -> {
             var table = new TextTable("SESSION", "STATE", "MODE", "FOR", "FENCING TOKEN", "HOLD");
-            lock.path("holders").forEach(hold -> table.row(
-                    TextTable.text(hold.path("session")),
-                    TextTable.text(hold.path("state")) + kept(hold),
-                    TextTable.text(hold.path("mode")),
-                    Age.since(hold.path("grantedAt")),
-                    TextTable.text(hold.path("fencingToken")),
-                    TextTable.text(hold.path("hold"))));
-            lock.path("waiting").forEach(hold -> table.row(
-                    TextTable.text(hold.path("session")),
-                    "waiting",
-                    TextTable.text(hold.path("mode")),
-                    "-",
-                    "-",
-                    TextTable.text(hold.path("hold"))));
+            lock.holders().forEach(hold -> table.row(
+                    hold.session(),
+                    TextTable.text(hold.state()) + kept(hold),
+                    hold.mode(),
+                    hold.grantedAt().map(Age::since),
+                    hold.fencingToken(),
+                    hold.hold()));
+            lock.waiting().forEach(hold -> table.row(hold.session(), "waiting", hold.mode(), "-", "-", hold.hold()));
             var nobody = "Nobody holds the lock " + one + ", and nobody waits for it.\n";
             return (table.isEmpty() ? nobody : table.fitting(terminal())) + delay;
         });
@@ -95,12 +99,10 @@ public final class LocksCommand extends ListingCommand {
 
     /** The note about a running lock delay. The API shows the delay only in the lock's explanation. */
     private String delayNote(String lock) throws IOException {
-        return readForHint("/v1/locks/" + encoded(lock) + "/explanation")
-                .map(HttpReply::json)
-                .filter(why -> why.path("reasons").valueStream()
-                        .anyMatch(reason -> reason.path("code").asString("").equals("lock-delay")))
+        return readForHint("/v1/locks/" + encoded(lock) + "/explanation", Explanation.class)
+                .filter(why -> why.reasons().stream().anyMatch(reason -> reason.code().equals("lock-delay")))
                 .map(why -> "\n%s\nFor details, use synod why lock %s.\n"
-                        .formatted(Terminal.printable(why.path("answer").asString("")), lock))
+                        .formatted(Terminal.printable(why.answer()), lock))
                 .orElse("");
     }
 
@@ -137,7 +139,8 @@ public final class LocksCommand extends ListingCommand {
         @Override
         public Integer call() throws IOException {
             var path = "/v1/locks/" + encoded(lock);
-            boolean wasFree = token.isEmpty() && isShownEmpty(path, "holders");
+            boolean wasFree = token.isEmpty()
+                    && readForHint(path, Lock.class).filter(shown -> shown.holders().isEmpty()).isPresent();
             var condition = token.map(number -> "&fencingToken=" + number).orElse("");
             var reply = instance().delete(path + "?reason=" + encoded(reason.text()) + condition, WITHIN);
             if (token.isPresent() && reply.status() == ProblemType.STALE_FENCING_TOKEN.status()) {

@@ -1,16 +1,18 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.AddMemberRequest;
+import dev.synod.api.Cluster;
+import dev.synod.api.Members;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Shows the members of the cluster, adds a node, or removes one. */
 @Command(
@@ -47,14 +49,15 @@ public final class MembersCommand extends PrintingCommand {
 
     @Override
     public Integer call() throws IOException {
-        var reply = instance().get(PATH, WITHIN).orRefuse().json();
+        var reply = instance().get(PATH, WITHIN).orRefuse();
         var note = isJson() ? "" : observerNote(this);
-        print(reply, () -> page(reply, terminal()) + note);
+        print(reply, Members.class, members -> page(members, terminal()) + note);
         return 0;
     }
 
+    /** Shows the members after a change, which has succeeded whether they can be read or not. */
     static int show(HttpReply reply, PrintWriter out) {
-        out.print(page(reply.orRefuse().json(), terminal()));
+        reply.orRefuse().ifReadable(Members.class).ifPresent(members -> out.print(page(members, terminal())));
         out.flush();
         return 0;
     }
@@ -67,21 +70,14 @@ public final class MembersCommand extends PrintingCommand {
     }
 
     private static String observerNote(InstanceCommand verb) throws IOException {
-        return verb.readForHint("/v1/cluster").map(HttpReply::json).map(StatusCommand::observerNote).orElse("");
+        return verb.readForHint("/v1/cluster", Cluster.class).map(StatusCommand::observerNote).orElse("");
     }
 
-    private static String page(JsonNode reply, Terminal terminal) {
+    private static String page(Members all, Terminal terminal) {
         var members = new TextTable("NODE", "ADDRESS", "ROLE", "STATE");
-        reply.path("members").forEach(member -> members.row(
-                TextTable.text(member.path("id")),
-                TextTable.text(member.path("address")),
-                TextTable.text(member.path("role")),
-                TextTable.text(member.path("state"))));
-        var changes = reply.path("changes").valueStream()
-                .map(change -> "in progress: %s node %s, %s\n".formatted(
-                        change.path("change").asString(),
-                        change.path("id").asString(),
-                        change.path("state").asString()))
+        all.members().forEach(member -> members.row(member.id(), member.address(), member.role(), member.state()));
+        var changes = all.changes().stream()
+                .map(change -> "in progress: %s node %s, %s\n".formatted(change.change(), change.id(), change.state()))
                 .collect(Collectors.joining());
         return members.fitting(terminal) + changes;
     }
@@ -109,7 +105,8 @@ public final class MembersCommand extends PrintingCommand {
 
         @Override
         public Integer call() throws IOException {
-            return showWithNote(instance().post(PATH, Map.of("id", id, "address", address), WITHIN), this);
+            var request = new AddMemberRequest(Optional.of(id), Optional.of(address), Optional.empty());
+            return showWithNote(instance().post(PATH, request, WITHIN), this);
         }
     }
 

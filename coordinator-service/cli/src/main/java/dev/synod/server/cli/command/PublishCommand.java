@@ -2,6 +2,9 @@ package dev.synod.server.cli.command;
 
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
+import dev.synod.api.OpenSessionRequest;
+import dev.synod.api.Session;
+import dev.synod.api.event.Event;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
@@ -70,11 +73,8 @@ public final class PublishCommand extends PrintingCommand {
         if (session.isPresent()) {
             return show(publish(instance, session.get(), event));
         }
-        var opened = instance.post("/v1/sessions", Map.of("process", process, "ttl", "30s"), WITHIN);
-        if (!opened.ok()) {
-            return show(opened);
-        }
-        var own = opened.json().path("id").asString();
+        var request = new OpenSessionRequest(Optional.of(process), Optional.of("30s"), Optional.empty());
+        var own = instance.post("/v1/sessions", request, WITHIN).as(Session.class).id();
         try {
             return show(publish(instance, own, event));
         } finally {
@@ -119,9 +119,8 @@ public final class PublishCommand extends PrintingCommand {
         return instance.post("/v1/topics/" + encoded(topic) + "/events", event, WITHIN);
     }
 
-    private int show(HttpReply reply) {
-        var event = reply.orRefuse().json();
-        print(event, () -> event.path("id").asString() + "  " + event.path("sequence").asString() + "\n");
+    private int show(HttpReply reply) throws IOException {
+        print(reply, Event.class, event -> event.id() + "  " + event.sequence() + "\n");
         return 0;
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Session;
+import dev.synod.api.SessionPage;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Age;
@@ -7,10 +9,10 @@ import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Shows the sessions, which are client processes as the cluster sees them; ends one. */
 @Command(
@@ -31,10 +33,10 @@ import tools.jackson.databind.JsonNode;
             "  synod sessions end billing-0@1042 --reason 'this process hangs'"
         },
         subcommands = SessionsCommand.End.class)
-public final class SessionsCommand extends ListingCommand {
+public final class SessionsCommand extends ListingCommand<SessionPage> {
 
     SessionsCommand() {
-        super("sessions");
+        super("sessions", SessionPage.class);
     }
 
     @Override
@@ -43,13 +45,18 @@ public final class SessionsCommand extends ListingCommand {
     }
 
     @Override
-    void row(TextTable table, JsonNode session) {
-        table.row(
-                TextTable.text(session.path("id")),
-                Age.since(session.path("openedAt")),
-                TextTable.text(session.path("ttl")),
-                String.valueOf(session.path("holds").size()),
-                String.valueOf(session.path("candidacies").size()));
+    void addRows(TextTable table, SessionPage page) {
+        page.sessions().forEach(session -> table.row(
+                session.id(),
+                Age.since(session.openedAt()),
+                session.ttl(),
+                session.holds().size(),
+                session.candidacies().size()));
+    }
+
+    @Override
+    Optional<String> next(SessionPage page) {
+        return page.next();
     }
 
     @Override
@@ -59,19 +66,14 @@ public final class SessionsCommand extends ListingCommand {
 
     @Override
     void showOne(InstanceClient instance, String one) throws IOException {
-        var session = instance.get("/v1/sessions/" + encoded(one), WITHIN).orRefuse().json();
-        print(session, () -> {
+        print(instance.get("/v1/sessions/" + encoded(one), WITHIN), Session.class, session -> {
             var held = new TextTable("KIND", "NAME", "AS");
-            session.path("holds").forEach(hold ->
-                    held.row("lock", TextTable.text(hold.path("lock")), TextTable.text(hold.path("hold"))));
-            session.path("candidacies").forEach(candidacy -> held.row(
-                    "election",
-                    TextTable.text(candidacy.path("election")),
-                    TextTable.text(candidacy.path("candidate"))));
-            var about = new StringBuilder("session " + one + ", open for " + Age.since(session.path("openedAt"))
-                    + ", ends " + TextTable.text(session.path("ttl")) + " after its last renewal\n");
-            session.path("metadata").forEachEntry((key, value) ->
-                    about.append(Terminal.printable(key + ": " + value.asString())).append('\n'));
+            session.holds().forEach(hold -> held.row("lock", hold.lock(), hold.hold()));
+            session.candidacies().forEach(stood -> held.row("election", stood.election(), stood.candidate()));
+            var about = new StringBuilder("session " + one + ", open for " + Age.since(session.openedAt())
+                    + ", ends " + session.ttl() + " after its last renewal\n");
+            session.metadata().forEach((key, value) ->
+                    about.append(Terminal.printable(key + ": " + value)).append('\n'));
             return about + "\n" + (held.isEmpty() ? "It has no locks and no candidates.\n" : held.fitting(terminal()));
         });
     }

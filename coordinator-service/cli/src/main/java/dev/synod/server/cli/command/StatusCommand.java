@@ -1,13 +1,14 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Cluster;
 import dev.synod.server.cli.http.HttpReply;
-import dev.synod.server.cli.process.ExitCode;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.output.TextTable;
+import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
-import tools.jackson.databind.JsonNode;
 
 /** Shows the cluster's status, as one of its instances sees it. */
 @Command(
@@ -37,14 +38,15 @@ public final class StatusCommand extends PrintingCommand {
     @Override
     public Integer call() throws IOException {
         var instance = instance();
-        var cluster = instance.get("/v1/cluster", WITHIN).orRefuse();
+        var reply = instance.get("/v1/cluster", WITHIN);
+        var cluster = reply.as(Cluster.class);
         var health = instance.get("/actuator/health/readiness", WITHIN);
         // Beyond loopback, health is on another port, for probes. Then the exit code depends on whether there is a
         // president.
         boolean isElsewhere = health.status() == 404;
-        boolean isPresided = cluster.json().path("president").isNumber();
+        boolean isPresided = cluster.president().isPresent();
         var readiness = isElsewhere ? isPresided ? "hears its president" : "no president" : readiness(health);
-        print(cluster.json(), () -> page(cluster.json(), readiness, terminal()));
+        print(reply.json(), () -> page(cluster, readiness, terminal()));
         return health.ok() || (isElsewhere && isPresided) ? 0 : ExitCode.FAILED;
     }
 
@@ -56,10 +58,9 @@ public final class StatusCommand extends PrintingCommand {
         };
     }
 
-    static String page(JsonNode cluster, String readiness, Terminal terminal) {
-        var ballot = cluster.path("ballot");
+    static String page(Cluster cluster, String readiness, Terminal terminal) {
         var table = new TextTable("NODE", "ADDRESS", "ROLE", "STATE", "CHOSEN", "APPLIED", "LAST HEARD");
-        cluster.path("members").forEach(member -> row(cluster, member, table));
+        cluster.members().forEach(member -> row(cluster, member, table));
         return """
                 cluster %s, node %s: %s
                 president %s, ballot %s.%s, chosen through %s, applied through %s
@@ -67,61 +68,54 @@ public final class StatusCommand extends PrintingCommand {
 
                 %s"""
                 .formatted(
-                        cluster.path("clusterId").asString("?"),
-                        TextTable.text(cluster.path("self")),
+                        cluster.clusterId(),
+                        cluster.self(),
                         readiness,
-                        TextTable.text(cluster.path("president")),
-                        TextTable.text(ballot.path("round")),
-                        TextTable.text(ballot.path("node")),
-                        TextTable.text(cluster.path("chosenThrough")),
-                        TextTable.text(cluster.path("appliedThrough")),
-                        TextTable.text(cluster.path("firstRetained")),
-                        TextTable.text(cluster.path("observers")),
+                        TextTable.text(cluster.president()),
+                        cluster.ballot().round(),
+                        cluster.ballot().node(),
+                        cluster.chosenThrough(),
+                        cluster.appliedThrough(),
+                        cluster.firstRetained(),
+                        cluster.observers(),
                         table.fitting(terminal) + observerNote(cluster));
     }
 
     /** The note below a table of members, if this answer of {@code GET /v1/cluster} comes from an observer. */
-    static String observerNote(JsonNode cluster) {
+    static String observerNote(Cluster cluster) {
         return isOfObserver(cluster) ? OBSERVER_NOTE : "";
     }
 
     /** Whether this answer of {@code GET /v1/cluster} comes from a node without a vote. */
-    public static boolean isOfObserver(JsonNode cluster) {
-        return cluster.path("members").valueStream()
-                .anyMatch(member -> member.path("id").equals(cluster.path("self"))
-                        && member.path("role").asString("").equals("observer"));
+    public static boolean isOfObserver(Cluster cluster) {
+        return cluster.members().stream()
+                .anyMatch(member -> member.id() == cluster.self() && member.role().equals("observer"));
     }
 
-    private static void row(JsonNode cluster, JsonNode member, TextTable table) {
-        boolean isKnown = isHeard(cluster, member.path("id"));
+    private static void row(Cluster cluster, Cluster.Member member, TextTable table) {
+        boolean isKnown = isHeard(cluster, member.id());
         table.row(
-                TextTable.text(member.path("id")),
-                TextTable.text(member.path("address")),
-                TextTable.text(member.path("role")),
-                TextTable.text(member.path("state")),
-                isKnown ? TextTable.text(member.path("chosenThrough")) : "-",
-                TextTable.text(member.path("appliedThrough")),
+                member.id(),
+                member.address(),
+                member.role(),
+                member.state(),
+                isKnown ? member.chosenThrough() : "-",
+                member.appliedThrough(),
                 isKnown ? heard(cluster, member) : "-");
     }
 
     /** Only the president hears from every node; the others hear from the president. */
-    private static boolean isHeard(JsonNode cluster, JsonNode member) {
-        var president = cluster.path("president");
-        return !president.isNumber()
-                || president.equals(cluster.path("self"))
-                || member.equals(president)
-                || member.equals(cluster.path("self"));
+    private static boolean isHeard(Cluster cluster, int member) {
+        return cluster.president().stream()
+                .allMatch(president -> president == cluster.self() || member == president || member == cluster.self());
     }
 
-    private static String heard(JsonNode cluster, JsonNode member) {
-        var heard = member.path("lastHeardMillis");
-        if (member.path("id").equals(cluster.path("self"))) {
+    private static String heard(Cluster cluster, Cluster.Member member) {
+        if (member.id() == cluster.self()) {
             return "answers";
         }
-        if (heard.isNumber()) {
-            return heard.asLong() + " ms ago";
-        }
         // An observer may hear of the president from another node, and not from the president itself.
-        return isOfObserver(cluster) && member.path("id").equals(cluster.path("president")) ? "-" : "never";
+        boolean isIndirect = isOfObserver(cluster) && cluster.president().equals(Optional.of(member.id()));
+        return member.lastHeardMillis().map(millis -> millis + " ms ago").orElse(isIndirect ? "-" : "never");
     }
 }

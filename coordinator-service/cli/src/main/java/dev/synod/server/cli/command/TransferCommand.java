@@ -1,5 +1,7 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Cluster;
+import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.TextTable;
 import dev.synod.server.cli.process.ExitCode;
@@ -8,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,9 +40,10 @@ public final class TransferCommand extends InstanceCommand {
         var instance = instance();
         var successors = new ArrayDeque<>(to.isPresent() ? List.of(to.get()) : mostAdvancedFirst(instance));
         while (!successors.isEmpty()) {
-            var reply = instance.post("/v1/cluster/transfer", Map.of("to", successors.remove()), WITHIN);
+            var request = new TransferPresidencyRequest(Optional.of(successors.remove()), Optional.empty());
+            var reply = instance.post("/v1/cluster/transfer", request, WITHIN);
             if (reply.status() != 409 || successors.isEmpty()) {
-                out().println("president " + TextTable.text(reply.orRefuse().json().path("president")));
+                out().println("president " + TextTable.text(reply.as(Cluster.class).president()));
                 return 0;
             }
             err().println("synod: " + reply.summary() + " Trying another voter."); // a sidecar cannot know who runs
@@ -51,11 +53,10 @@ public final class TransferCommand extends InstanceCommand {
     }
 
     private static List<Integer> mostAdvancedFirst(InstanceClient instance) throws IOException {
-        return instance.get("/v1/cluster", WITHIN).orRefuse().json().path("members").valueStream()
-                .filter(member -> member.path("role").asString().equals("voter")
-                        && member.path("state").asString().equals("following"))
-                .sorted(Comparator.comparingLong(member -> -member.path("chosenThrough").asLong()))
-                .map(member -> member.path("id").asInt())
+        return instance.get("/v1/cluster", WITHIN).as(Cluster.class).members().stream()
+                .filter(member -> member.role().equals("voter") && member.state().equals("following"))
+                .sorted(Comparator.comparingLong(Cluster.Member::chosenThrough).reversed())
+                .map(Cluster.Member::id)
                 .toList();
     }
 }

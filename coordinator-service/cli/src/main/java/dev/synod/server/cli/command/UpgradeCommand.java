@@ -1,14 +1,17 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Cluster;
+import dev.synod.api.FinishedUpgrade;
+import dev.synod.api.UpgradeRequest;
 import dev.synod.server.cli.output.TextTable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.JsonNode;
 
 /** Shows which release each member runs and what to do next, and finishes an upgrade. */
 @Command(
@@ -36,49 +39,41 @@ public final class UpgradeCommand extends PrintingCommand {
     public Integer call() throws IOException {
         var instance = instance();
         if (finish) {
-            var done = instance.post("/v1/cluster/upgrade", Map.of(), WITHIN).orRefuse().json();
-            print(done, () -> finished(done));
+            var done = instance.post("/v1/cluster/upgrade", new UpgradeRequest(Optional.empty()), WITHIN);
+            print(done, FinishedUpgrade.class, UpgradeCommand::finished);
             return 0;
         }
         var cluster = instance.get("/v1/cluster", WITHIN);
         if (!cluster.ok()) {
             throw new IOException(instance.url() + " answered " + cluster.summary());
         }
-        print(cluster.json(), () -> page(cluster.json()));
+        print(cluster, Cluster.class, UpgradeCommand::page);
         return 0;
     }
 
-    private static String finished(JsonNode done) {
-        var behind = ids(done.path("leftBehind"));
-        return "the cluster has feature level " + TextTable.text(done.path("level")) + "\n"
+    private static String finished(FinishedUpgrade done) {
+        var behind = done.leftBehind().stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return "the cluster has feature level " + done.level() + "\n"
                 + (behind.isEmpty()
                         ? ""
                         : "These observers answer no requests until they run the new release: " + behind + "\n");
     }
 
-    private static String ids(JsonNode nodes) {
-        return nodes.valueStream().map(TextTable::text).collect(Collectors.joining(", "));
-    }
-
-    static String page(JsonNode cluster) {
+    static String page(Cluster cluster) {
         var table = new TextTable("NODE", "ROLE", "STATE", "RELEASE", "SUPPORTS LEVEL");
-        cluster.path("members").forEach(member -> table.row(
-                TextTable.text(member.path("id")),
-                TextTable.text(member.path("role")),
-                TextTable.text(member.path("state")),
-                TextTable.text(member.path("release")),
-                TextTable.text(member.path("level"))));
-        return "cluster " + TextTable.text(cluster.path("clusterId")) + ", feature level "
-                + TextTable.text(cluster.path("level")) + "\n\n" + table + "\n" + next(cluster) + "\n";
+        cluster.members().forEach(member ->
+                table.row(member.id(), member.role(), member.state(), member.release(), member.level()));
+        return "cluster " + cluster.clusterId() + ", feature level " + cluster.level() + "\n\n" + table + "\n"
+                + next(cluster) + "\n";
     }
 
     /** What the operator should do next. */
-    private static String next(JsonNode cluster) {
-        int inForce = cluster.path("level").asInt();
-        var members = cluster.path("members");
-        int newest = members.valueStream().mapToInt(member -> member.path("level").asInt(0)).max().orElse(inForce);
-        var unknown = nodes(members, member -> !member.path("level").isNumber());
-        var old = nodes(members, member -> member.path("level").isNumber() && member.path("level").asInt() < newest);
+    private static String next(Cluster cluster) {
+        int inForce = cluster.level();
+        var members = cluster.members();
+        int newest = members.stream().mapToInt(member -> member.level().orElse(0)).max().orElse(inForce);
+        var unknown = nodes(members, member -> member.level().isEmpty());
+        var old = nodes(members, member -> member.level().orElse(newest) < newest);
         if (!unknown.isEmpty()) {
             return "This instance does not know the release of node " + unknown
                     + ". If that node is stopped, start it. If it runs, ask it or the president with --url.";
@@ -91,10 +86,10 @@ public final class UpgradeCommand extends PrintingCommand {
                 : "Next, start the new release on node " + old + ", one after the other.";
     }
 
-    private static String nodes(JsonNode members, Predicate<JsonNode> which) {
-        return members.valueStream()
+    private static String nodes(List<Cluster.Member> members, Predicate<Cluster.Member> which) {
+        return members.stream()
                 .filter(which)
-                .map(member -> TextTable.text(member.path("id")))
+                .map(member -> String.valueOf(member.id()))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.server.cli.command;
 
+import dev.synod.api.Explanation;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.output.Terminal;
@@ -12,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.JsonNode;
 
 /** Explains why a lock is not free, a candidate does not lead, or a job did not run. */
 @Command(
@@ -56,8 +56,7 @@ public final class WhyCommand extends PrintingCommand {
         if (!KINDS.contains(kind)) {
             throw new ParameterException(spec().commandLine(), "KIND must be lock, election or job, not " + kind);
         }
-        var explanation = explanation(instance()).orRefuse().json();
-        print(explanation, () -> page(explanation, terminal()) + elsewhere(explanation));
+        print(explanation(instance()), Explanation.class, why -> page(why, terminal()) + elsewhere(why));
         return 0;
     }
 
@@ -74,21 +73,21 @@ public final class WhyCommand extends PrintingCommand {
     }
 
     /** The commands in the answer name no instance, so they would ask another one. */
-    private String elsewhere(JsonNode explanation) {
-        boolean hasCommands = explanation.path("reasons").valueStream()
-                .anyMatch(reason -> reason.path("remedy").asString("").contains("synod "));
+    private String elsewhere(Explanation explanation) {
+        boolean hasCommands = explanation.reasons().stream()
+                .anyMatch(reason -> reason.remedy().orElse("").contains("synod "));
         return hasCommands && spec().commandLine().getParseResult().hasMatchedOption("--url")
                 ? "\nAdd --url " + instance().url() + " to the commands above.\n"
                 : "";
     }
 
     /** The answer, then each reason with what one can do. */
-    static String page(JsonNode explanation, Terminal terminal) {
-        var answer = terminal.wrapped("", explanation.path("answer").asString(""));
+    static String page(Explanation explanation, Terminal terminal) {
+        var answer = terminal.wrapped("", explanation.answer());
         var text = new StringBuilder(terminal.styled(Terminal.Style.STRONG, answer)).append("\n");
-        explanation.path("reasons").forEach(reason -> {
-            text.append('\n').append(terminal.wrapped("", reason.path("text").asString(""))).append('\n');
-            reason.path("remedy").asStringOpt().ifPresent(remedy ->
+        explanation.reasons().forEach(reason -> {
+            text.append('\n').append(terminal.wrapped("", reason.text())).append('\n');
+            reason.remedy().ifPresent(remedy ->
                     text.append(terminal.wrapped("  → ", remedy).replace("\n  → ", "\n    ")).append('\n'));
         });
         return text.toString();

@@ -1,5 +1,10 @@
 package dev.synod.server.cli.demo;
 
+import dev.synod.api.Candidate;
+import dev.synod.api.Election;
+import dev.synod.api.Hold;
+import dev.synod.api.Lock;
+import dev.synod.api.Session;
 import dev.synod.server.cli.http.HttpReply;
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-
 
 /**
  * Demonstrates what a cluster promises: it keeps its data, survives the death of its president, issues growing fencing
@@ -51,7 +55,8 @@ final class ClusterWalk {
     }
 
     private String openSession(DemoNode node, String process) throws IOException, DemoFailedException {
-        return text(expect(201, say.post(node, "/v1/sessions", inOrder("process", process, "ttl", TTL))), "id");
+        var opened = expect(201, say.post(node, "/v1/sessions", inOrder("process", process, "ttl", TTL)));
+        return opened.as(Session.class).id();
     }
 
     private long take(DemoNode node, String hold, String session) throws IOException, DemoFailedException {
@@ -102,15 +107,15 @@ final class ClusterWalk {
     private void handOver(String session) throws IOException, DemoFailedException {
         say.step("Two candidates enter the election \"invoices\". Then an operator makes the second one the leader.");
         var first = expect(200, say.put(cluster.node(1), ELECTION + "/candidates/one", candidate(session, 8081)));
-        require(text(first, "state").equals("leader"), "the first candidate must lead");
+        require(first.as(Candidate.class).state() == Candidate.State.leader, "the first candidate must lead");
         var second = expect(200, say.put(cluster.node(2), ELECTION + "/candidates/two", candidate(session, 8082)));
-        require(text(second, "state").equals("candidate"), "the second candidate must wait");
+        require(second.as(Candidate.class).state() == Candidate.State.candidate, "the second candidate must wait");
         expect(200, say.post(cluster.node(2), ELECTION + "/transfer", Map.of("to", "two")));
-        var after = expect(200, say.get(cluster.node(3), ELECTION)).json();
-        var leader = after.path("leader").path("candidate").asString("nobody");
+        var after = expect(200, say.get(cluster.node(3), ELECTION)).as(Election.class);
+        var leader = after.leader().map(Candidate::candidate).orElse("nobody");
         require(leader.equals("two"), "two must lead, not " + leader);
-        var before = first.json().path("term").asLong();
-        var term = after.path("term").asLong();
+        long before = first.as(Candidate.class).term().orElse(0L);
+        long term = after.term().orElse(0L);
         require(term > before, "the term must be larger than " + before + ", not " + term);
         say.tell("Candidate two leads. Its term has grown from " + before + " to " + say.strong(term) + ".");
     }
@@ -119,25 +124,20 @@ final class ClusterWalk {
         return inOrder("session", session, "value", "http://10.0.0.7:" + port);
     }
 
-    private long held(HttpReply reply) throws DemoFailedException {
-        require(text(expect(200, reply), "state").equals("held"), "the hold must be held");
-        return reply.json().path("fencingToken").asLong();
+    private long held(HttpReply reply) throws IOException, DemoFailedException {
+        var hold = expect(200, reply).as(Hold.class);
+        require(hold.state() == Hold.State.held, "the hold must be held");
+        return hold.fencingToken().orElse(0L);
     }
 
-    private void isHeld(HttpReply reply, long token) throws DemoFailedException {
-        var seen = expect(200, reply).json().path("fencingToken").asLong();
+    private void isHeld(HttpReply reply, long token) throws IOException, DemoFailedException {
+        long seen = expect(200, reply).as(Lock.class).fencingToken().orElse(0L);
         require(seen == token, "the lock must be held with the token " + token + ", not " + seen);
     }
 
     private HttpReply expect(int status, HttpReply reply) throws DemoFailedException {
         require(reply.status() == status, "expected " + status + ", got " + reply.summary());
         return reply;
-    }
-
-    private String text(HttpReply reply, String field) throws DemoFailedException {
-        var value = reply.json().path(field).asString("");
-        require(!value.isEmpty(), "the answer has no " + field + ": " + reply.body());
-        return value;
     }
 
     private void require(boolean holds, String otherwise) throws DemoFailedException {

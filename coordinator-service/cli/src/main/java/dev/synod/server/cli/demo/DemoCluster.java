@@ -1,5 +1,6 @@
 package dev.synod.server.cli.demo;
 
+import dev.synod.api.Cluster;
 import dev.synod.server.cli.process.ProcessTermination;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -61,7 +62,9 @@ final class DemoCluster implements AutoCloseable {
     /** The president's id; 0 if the node knows none or does not answer. */
     private static int presidentAsSeenBy(DemoNode node) throws InterruptedIOException {
         try {
-            return node.instance().get("/v1/cluster", ANSWER).json().path("president").asInt(0);
+            return node.instance().get("/v1/cluster", ANSWER).ifReadable(Cluster.class)
+                    .flatMap(Cluster::president)
+                    .orElse(0);
         } catch (InterruptedIOException stopped) {
             throw stopped;
         } catch (IOException unanswered) {

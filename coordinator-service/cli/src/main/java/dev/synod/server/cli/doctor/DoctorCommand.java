@@ -1,6 +1,6 @@
 package dev.synod.server.cli.doctor;
 
-import dev.synod.server.cli.http.ClusterOptions;
+import dev.synod.server.cli.http.InstanceOptions;
 import dev.synod.server.cli.output.OutputOptions;
 import dev.synod.server.cli.output.Terminal;
 import dev.synod.server.cli.process.ExitCode;
@@ -40,7 +40,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private static final int SHOWN = 10;
 
     @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
+    private InstanceOptions cluster = new InstanceOptions();
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -53,7 +53,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var instances = cluster.instances();
+        var instances = cluster.instance().each();
         var before = instances.stream().map(instance -> Metrics.of(instance, metricsPort)).toList();
         if (before.stream().anyMatch(metrics -> metrics.isPresent())) {
             LockSupport.parkNanos(CLOCK_NANOS);

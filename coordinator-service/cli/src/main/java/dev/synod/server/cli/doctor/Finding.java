@@ -1,9 +1,9 @@
 package dev.synod.server.cli.doctor;
 
+import dev.synod.api.ProblemList;
 import dev.synod.server.cli.output.Terminal;
 import java.util.Locale;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /**
  * One result of a check.
@@ -38,12 +38,9 @@ record Finding(Severity severity, String code, String text, Optional<String> rem
     }
 
     /** A problem that an instance reports itself. */
-    static Finding of(JsonNode problem) {
-        return new Finding(
-                problem.path("severity").asString("").equals("error") ? Severity.ERROR : Severity.WARNING,
-                problem.path("code").asString("unknown"),
-                problem.path("text").asString(""),
-                problem.path("remedy").asStringOpt());
+    static Finding of(ProblemList.Item problem) {
+        var severity = problem.severity() == ProblemList.Severity.error ? Severity.ERROR : Severity.WARNING;
+        return new Finding(severity, problem.code(), problem.text(), problem.remedy());
     }
 
     /** The finding in lines that fit the terminal. */

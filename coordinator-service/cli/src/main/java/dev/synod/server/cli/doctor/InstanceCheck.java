@@ -1,5 +1,7 @@
 package dev.synod.server.cli.doctor;
 
+import dev.synod.api.Cluster;
+import dev.synod.api.ProblemList;
 import dev.synod.server.cli.command.StatusCommand;
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /** Checks what one instance knows about its cluster, its disk and its clock, and asks it for its problems. */
 final class InstanceCheck {
@@ -40,12 +41,12 @@ final class InstanceCheck {
 
     List<Finding> run() {
         try {
-            var cluster = instance.get("/v1/cluster", WITHIN).orRefuse().json();
+            var cluster = instance.get("/v1/cluster", WITHIN).as(Cluster.class);
             checkQuorum(cluster);
             checkReleases(cluster);
             checkMachine(cluster);
-            var problems = instance.get("/v1/problems", WITHIN).orRefuse().json();
-            problems.path("problems").forEach(problem -> findings.add(Finding.of(problem)));
+            var problems = instance.get("/v1/problems", WITHIN).as(ProblemList.class);
+            problems.problems().forEach(problem -> findings.add(Finding.of(problem)));
         } catch (IOException unanswered) {
             findings.add(Finding.error(
                     "unreachable",
@@ -63,18 +64,16 @@ final class InstanceCheck {
         return findings;
     }
 
-    private void checkQuorum(JsonNode cluster) {
-        var self = "node " + cluster.path("self").asString();
-        var president = cluster.path("president");
-        if (!president.isNumber()) {
+    private void checkQuorum(Cluster cluster) {
+        var self = "node " + cluster.self();
+        var president = cluster.president();
+        if (president.isEmpty()) {
             return; // one of its problems, with the reason
         }
-        long voters = cluster.path("members").valueStream()
-                .filter(member -> member.path("role").asString("").equals("voter"))
-                .count();
+        long voters = cluster.members().stream().filter(member -> member.role().equals("voter")).count();
         findings.add(Finding.ok(
                 "quorum",
-                self + " hears the president, node " + president.asString() + ". The cluster has " + voters
+                self + " hears the president, node " + president.get() + ". The cluster has " + voters
                         + (voters == 1 ? " voter." : " voters, and needs " + (voters / 2 + 1) + " of them.")));
         if (voters > 1 && StatusCommand.isOfObserver(cluster)) {
             findings.add(Finding.ok(
@@ -89,19 +88,19 @@ final class InstanceCheck {
         }
     }
 
-    private void checkReleases(JsonNode cluster) {
-        var releases = cluster.path("members").valueStream()
-                .flatMap(member -> member.path("release").stringValueOpt().stream())
+    private void checkReleases(Cluster cluster) {
+        var releases = cluster.members().stream()
+                .flatMap(member -> member.release().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
         findings.add(Finding.ok(
                 "releases",
                 "Releases of the connected members: " + (releases.isEmpty() ? "none" : releases) + "; feature level "
-                        + cluster.path("level").asString() + "."));
+                        + cluster.level() + "."));
     }
 
-    private void checkMachine(JsonNode cluster) {
-        var node = "node " + cluster.path("self").asString();
+    private void checkMachine(Cluster cluster) {
+        var node = "node " + cluster.self();
         var now = Metrics.of(instance, metricsPort).filter(metrics -> metrics.areOf(cluster));
         if (now.isEmpty()) {
             findings.add(Finding.ok(

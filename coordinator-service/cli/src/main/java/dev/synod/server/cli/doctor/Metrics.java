@@ -1,5 +1,6 @@
 package dev.synod.server.cli.doctor;
 
+import dev.synod.api.Cluster;
 import dev.synod.server.cli.http.InstanceClient;
 import java.io.IOException;
 import java.net.URI;
@@ -54,9 +55,9 @@ record Metrics(Optional<JsonNode> owner, Map<String, Double> values, long sentNa
     }
 
     /** Whether they are of the node that has answered {@code /v1/cluster} so. One host may have several nodes. */
-    boolean areOf(JsonNode cluster) {
-        return owner.stream().allMatch(named -> named.path("node").equals(cluster.path("self"))
-                && named.path("cluster").equals(cluster.path("clusterId")));
+    boolean areOf(Cluster cluster) {
+        return owner.stream().allMatch(named -> named.path("node").asInt(0) == cluster.self()
+                && named.path("cluster").asString("").equals(cluster.clusterId()));
     }
 
     Optional<Double> value(String name) {

@@ -2,12 +2,21 @@ package dev.synod.server.cli.http;
 
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.synod.api.ProblemType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MutableConfigOverride;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -22,9 +31,20 @@ public record HttpReply(int status, String body) {
                     JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            // An instance of another release may have more fields and values, or fewer.
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+            .withConfigOverride(String.class, HttpReply::emptyIfAbsent)
+            .withConfigOverride(List.class, HttpReply::emptyIfAbsent)
+            .withConfigOverride(Map.class, HttpReply::emptyIfAbsent)
             .build();
 
     private static final String TOKEN_HINT = " Set a valid token in SYNOD_TOKEN, or name its file with --token-file.";
+
+    private static void emptyIfAbsent(MutableConfigOverride type) {
+        type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+    }
 
     public boolean ok() {
         return status >= 200 && status < 300;
@@ -65,6 +85,32 @@ public record HttpReply(int status, String body) {
         }
     }
 
+    /**
+     * The body of a success, as a record of the API.
+     *
+     * @throws RefusedException unless it is a success
+     * @throws IOException if the body is no such record; the message does not quote it
+     */
+    public <T> T as(Class<T> type) throws IOException {
+        orRefuse();
+        return ifReadable(type)
+                .orElseThrow(() -> new IOException("the instance's answer is not a valid " + type.getSimpleName()));
+    }
+
+    /** The same, but empty in both cases. */
+    public <T> Optional<T> ifReadable(Class<T> type) {
+        try {
+            return ok() ? Optional.ofNullable(JSON.readValue(body, type)) : Optional.empty();
+        } catch (JacksonException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Writes a value as JSON, for example the data of an event. */
+    public static String text(@Nullable Object value) {
+        return JSON.writeValueAsString(value);
+    }
+
     /** The body as JSON. If it is not JSON, a missing node, which every path can be read from. */
     public JsonNode json() {
         try {
@@ -83,6 +129,14 @@ public record HttpReply(int status, String body) {
         return type.startsWith("urn:synod:error:")
                 ? Optional.of(type.substring("urn:synod:error:".length()))
                 : Optional.empty();
+    }
+
+    /** Whether the instance says that it has done nothing, and cannot serve now. Another instance may. */
+    boolean isUnserved() {
+        return status >= 500
+                && ProblemType.of(json().path("type").asString(""))
+                        .filter(type -> type.happened() == ProblemType.Happened.NO)
+                        .isPresent();
     }
 
     /**

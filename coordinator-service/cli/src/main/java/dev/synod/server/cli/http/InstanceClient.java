@@ -1,5 +1,6 @@
 package dev.synod.server.cli.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.api.BearerToken;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
@@ -20,7 +21,9 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.PKIXReason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,28 +33,33 @@ import org.springframework.core.NestedExceptionUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Talks to one instance of Synod over HTTP.
+ * Talks to an instance of Synod over HTTP. If it has several addresses, it stays with one instance until that fails,
+ * and then goes on at the next. It never sends a change again that may have taken effect: a second break of a lock
+ * would hit the next holder.
  *
- * <p>Errors: {@link IOException} if the instance cannot be reached or does not answer in time, or if something else
+ * <p>Errors: {@link IOException} if no instance can be reached or answers in time, or if something else
  * answers in its place; the outcome is unknown then. {@link InterruptedIOException} if the calling thread was
  * interrupted; its interrupt flag is set again.
  */
 public final class InstanceClient {
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .changeDefaultPropertyInclusion(absent -> absent.withValueInclusion(JsonInclude.Include.NON_ABSENT))
+            .build();
 
     private static final Duration TO_CONNECT = Duration.ofSeconds(2);
 
     /** An instance answers within 5 s, and the time that the request may wait for a lock. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
 
-    private final URI url;
+    private final List<URI> urls;
     private final CallerToken token;
     private final Optional<SSLContext> trust;
+    private volatile URI url;
 
     /** Sends no token; for an instance without callers, or one whose callers include this machine. */
     public InstanceClient(URI url) {
-        this(url, new CallerToken(Optional.empty(), Optional.empty()), Optional.empty());
+        this(List.of(url), new CallerToken(Optional.empty(), Optional.empty()), Optional.empty());
     }
 
     /**
@@ -59,14 +67,26 @@ public final class InstanceClient {
      *
      * @param trust verifies the certificates of https; empty for Java's default
      */
-    InstanceClient(URI url, CallerToken token, Optional<SSLContext> trust) {
-        this.url = url;
+    InstanceClient(List<URI> urls, CallerToken token, Optional<SSLContext> trust) {
+        this.urls = List.copyOf(urls);
+        url = urls.getFirst();
         this.token = token;
         this.trust = trust;
     }
 
+    /** The instance that has answered last; the first one if none has. */
     public URI url() {
         return url;
+    }
+
+    /** All instances, in the order in which the user has named them. */
+    public List<URI> urls() {
+        return urls;
+    }
+
+    /** A client for each instance, which asks no other. */
+    public List<InstanceClient> each() {
+        return urls.stream().map(one -> new InstanceClient(List.of(one), token, trust)).toList();
     }
 
     /**
@@ -82,7 +102,7 @@ public final class InstanceClient {
             throw new IOException("cannot ask " + host + " for its id, because HTTP does not allow this host name. Add"
                     + " the node with: synod members add ID " + hostAndPort);
         }
-        return new InstanceClient(there, token, trust);
+        return new InstanceClient(List.of(there), token, trust);
     }
 
     /** Creates a connection for many requests; it has not connected yet. */
@@ -113,17 +133,16 @@ public final class InstanceClient {
         return reply(send("DELETE", path, "", within));
     }
 
-    public HttpReply put(String path, Map<String, ?> body, Duration within) throws IOException {
+    public HttpReply put(String path, Object body, Duration within) throws IOException {
         return reply(send("PUT", path, JSON.writeValueAsString(body), within));
     }
 
-    public HttpReply post(String path, Map<String, ?> body, Duration within) throws IOException {
+    public HttpReply post(String path, Object body, Duration within) throws IOException {
         return reply(send("POST", path, JSON.writeValueAsString(body), within));
     }
 
     /** The same. The cluster does it only once, however often the request is sent with this key. */
-    public HttpReply postOnce(String path, Map<String, ?> body, String idempotencyKey, Duration within)
-            throws IOException {
+    public HttpReply postOnce(String path, Object body, String idempotencyKey, Duration within) throws IOException {
         var headers = headers(token.newest());
         headers.put("Idempotency-Key", idempotencyKey);
         return reply(send(new Request("POST", path, headers, JSON.writeValueAsString(body)), within));
@@ -147,21 +166,53 @@ public final class InstanceClient {
         return send(new Request(method, path, headers(token.newest()), json), within);
     }
 
-    /**
-     * Sends a request, and checks that Synod itself has answered. Each success of its API has a position, and all else
-     * is one of its problems. A proxy may answer 200 or 404 too, without asking Synod.
-     */
     private Answer send(Request request, Duration within) throws IOException {
         if (segments(request.path()).anyMatch(PathNames::canChangePath)) {
             var problem = Problem.of(ProblemType.INVALID_REQUEST, "a name " + PathNames.RULE, Map.of());
             return new Answer(problem.status(), Map.of(), JSON.writeValueAsBytes(problem));
         }
-        var answer = exchange(request, within);
+        // Health and metrics are those of one instance.
+        return request.path().startsWith("/v1/") ? inTurn(request, within) : exchange(url, request, within);
+    }
+
+    /** Asks each instance at most once. If none serves, the last refusal says more than silence does. */
+    private Answer inTurn(Request request, Duration within) throws IOException {
+        boolean isRead = request.method().equals("GET");
+        var failures = new ArrayList<String>();
+        var refusal = Optional.<Answer>empty();
+        int first = urls.indexOf(url);
+        for (int i = 0; i < urls.size(); i++) {
+            var next = urls.get((first + i) % urls.size());
+            try {
+                var answer = fromSynod(next, exchange(next, request, within));
+                url = next;
+                if (answer.status() < 500 || !(isRead || reply(answer).isUnserved())) {
+                    return answer;
+                }
+                refusal = Optional.of(answer);
+            } catch (InterruptedIOException stopped) {
+                throw stopped;
+            } catch (IOException unanswered) {
+                if (!isRead && !(unanswered instanceof NotSentException)) {
+                    url = urls.get((first + i + 1) % urls.size()); // for a verb that tries again by itself
+                    throw unanswered;
+                }
+                failures.add(String.valueOf(unanswered.getMessage()));
+            }
+        }
+        return refusal.orElseThrow(() -> new IOException(String.join("; ", failures)));
+    }
+
+    /**
+     * Checks that Synod itself has answered. Each success of its API has a position, and all else is one of its
+     * problems. A proxy may answer 200 or 404 too, without asking Synod.
+     */
+    private static Answer fromSynod(URI instance, Answer answer) throws IOException {
         boolean isSynods = answer.status() < 300
                 ? answer.headers().containsKey("synod-position")
                 : reply(answer).problem().isPresent();
-        if (!isSynods && request.path().startsWith("/v1/")) {
-            throw new IOException(HttpConnection.notSynods(url, answer.status()));
+        if (!isSynods) {
+            throw new IOException(HttpConnection.notSynods(instance, answer.status()));
         }
         return answer;
     }
@@ -172,14 +223,27 @@ public final class InstanceClient {
                 .map(segment -> URLDecoder.decode(segment, StandardCharsets.UTF_8));
     }
 
-    private Answer exchange(Request request, Duration within) throws IOException {
-        try (var connection = connection()) {
+    private Answer exchange(URI instance, Request request, Duration within) throws IOException {
+        try (var connection = new HttpConnection(instance, trust, TO_CONNECT)) {
             return connection.send(request, within);
         } catch (IOException unanswered) {
             if (Thread.currentThread().isInterrupted()) {
-                throw new InterruptedIOException("interrupted while waiting for " + url);
+                throw new InterruptedIOException("interrupted while waiting for " + instance);
             }
-            throw new IOException("no answer from " + url + ": " + why(unanswered));
+            var message = "no answer from " + instance + ": " + why(unanswered);
+            throw unanswered instanceof NotConnectedException
+                    ? new NotSentException(message)
+                    : new IOException(message);
+        }
+    }
+
+    /** No byte of the request has left this process. */
+    private static final class NotSentException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        NotSentException(String message) {
+            super(message);
         }
     }
 

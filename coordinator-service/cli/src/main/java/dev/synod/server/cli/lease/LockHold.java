@@ -119,7 +119,8 @@ final class LockHold extends RenewedLease {
         var first = holders.path(0);
         int others = holders.size() - 1;
         int waiting = problem.path("queueLength").asInt(0);
-        return first.path("session").asString() + " has held it for " + Age.since(first.path("grantedAt"))
+        return first.path("session").asString() + " has held it for " + 
+                Age.since(java.time.Instant.parse(first.path("grantedAt").asString()))
                 + (others == 0 ? "" : ", and so have " + others + " others")
                 + (waiting == 0 ? "" : "; " + waiting + " wait already")
                 + ". To wait longer, use for example --wait 5m";

@@ -2,31 +2,20 @@ package dev.synod.server.cli.output;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 
 /** Says how long ago something was, for people: {@code 45s}, {@code 3m}, {@code 2h 5m}, {@code 4d 1h}. */
 public final class Age {
 
     private Age() {}
 
-    /** The time since a moment that an instance reported, by this machine's clock; a dash if there is none. */
-    public static String since(JsonNode moment) {
-        return text(moment, then -> Duration.between(then, Instant.now()));
+    /** The time since a moment that an instance reported, by this machine's clock. */
+    public static String since(Instant moment) {
+        return text(Duration.between(moment, Instant.now()));
     }
 
     /** The same for the time until a moment. */
-    public static String until(JsonNode moment) {
-        return text(moment, then -> Duration.between(Instant.now(), then));
-    }
-
-    private static String text(JsonNode moment, Function<Instant, Duration> distance) {
-        try {
-            return moment.isString() ? text(distance.apply(Instant.parse(moment.asString()))) : "-";
-        } catch (DateTimeParseException notATime) {
-            return "-";
-        }
+    public static String until(Instant moment) {
+        return text(Duration.between(Instant.now(), moment));
     }
 
     /** Two units at most. If the other clock is ahead, the time is negative, and counts as none. */

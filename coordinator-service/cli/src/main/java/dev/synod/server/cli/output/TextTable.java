@@ -3,8 +3,10 @@ package dev.synod.server.cli.output;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
 /** Formats rows of text as columns. The first row has the headings. If a terminal is too narrow, long cells are cut. */
 public final class TextTable {
@@ -23,8 +25,9 @@ public final class TextTable {
         rows.add(List.of(heads));
     }
 
-    public TextTable row(String... cells) {
-        rows.add(Stream.of(cells).map(Terminal::printable).toList());
+    /** Adds a row; each cell is shown as {@link #text} says. */
+    public TextTable row(Object... cells) {
+        rows.add(Stream.of(cells).map(TextTable::text).map(Terminal::printable).toList());
         return this;
     }
 
@@ -33,9 +36,10 @@ public final class TextTable {
         return rows.size() == 1;
     }
 
-    /** The field's text; a dash if there is none. */
-    public static String text(JsonNode field) {
-        return field.isNull() || field.isMissingNode() || field.asString().isEmpty() ? "-" : field.asString();
+    /** The text of a value or an {@link Optional}; a dash if there is none. Null is a constant of a newer release. */
+    public static String text(@Nullable Object value) {
+        var text = Objects.toString(value instanceof Optional<?> optional ? optional.orElse(null) : value, "");
+        return text.isEmpty() ? "-" : text;
     }
 
     /** The table as lines that fit the terminal. */
