@@ -25,7 +25,6 @@ import org.slf4j.event.Level;
 final class PersistentCandidacy implements Elections.Candidacy {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistentCandidacy.class);
-    private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
@@ -65,14 +64,20 @@ final class PersistentCandidacy implements Elections.Candidacy {
         grants = new SerialExecutor(context.executor);
     }
 
-    /** What all candidacies share; {@code value} is what other processes see of the leader. */
+    /**
+     * What all candidacies share.
+     *
+     * @param value what other processes see of the leader
+     * @param poll how long one request waits for a change
+     */
     record Context(
             SynodClient client,
             SessionKeeper keeper,
             Timers timers,
             Executor executor,
             String value,
-            SessionNames names) {}
+            SessionNames names,
+            Duration poll) {}
 
     /** The candidate of one session. */
     private record Attempt(ActiveSession active, String candidate) {}
@@ -288,7 +293,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
             long position = 0;
             boolean stands = true;
             while (stands && isCurrent(mine)) {
-                var now = context.client.election(election, position, position == 0 ? Duration.ZERO : POLL);
+                var now = context.client.election(election, position, position == 0 ? Duration.ZERO : context.poll);
                 hear(mine, now);
                 // An election without a leader so far has position 0. Position 1 makes the next request wait for a
                 // change.

@@ -1,5 +1,6 @@
 package dev.synod.client;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,26 @@ public final class SessionElections implements Elections {
             Executor executor,
             String value,
             SessionNames names) {
-        context = new PersistentCandidacy.Context(client, keeper, timers, executor, value, names);
+        this(new PersistentCandidacy.Context(client, keeper, timers, executor, value, names, LongWait.ONE_WAIT));
+    }
+
+    private SessionElections(PersistentCandidacy.Context context) {
+        this.context = context;
+    }
+
+    /**
+     * Returns new elections that wait at most this long in one request, if that is below the usual 30 s. At a node that
+     * has no room for waits, a candidate learns of a change only so often.
+     */
+    public SessionElections pollingEvery(Duration poll) {
+        return new SessionElections(new PersistentCandidacy.Context(
+                context.client(),
+                context.keeper(),
+                context.timers(),
+                context.executor(),
+                context.value(),
+                context.names(),
+                poll.compareTo(context.poll()) < 0 ? poll : context.poll()));
     }
 
     @Override

@@ -24,6 +24,9 @@ public record SessionSettings(
         Duration patience,
         Duration closeTimeout) {
 
+    /** Sessions rely on clocks whose rates differ by less than this. It is the usual margin. */
+    public static final double CLOCK_RATE_BOUND = 0.05;
+
     public SessionSettings {
         metadata = Map.copyOf(metadata);
         if (ttl.compareTo(Duration.ofSeconds(1)) < 0) {
@@ -37,7 +40,13 @@ public record SessionSettings(
     /** Start policy {@code LAZY}, 5 % margin, 10 s patience, 2 s to close. */
     public static SessionSettings of(String process, Duration ttl) {
         return new SessionSettings(
-                process, ttl, Map.of(), 0.05, StartPolicy.LAZY, Duration.ofSeconds(10), Duration.ofSeconds(2));
+                process,
+                ttl,
+                Map.of(),
+                CLOCK_RATE_BOUND,
+                StartPolicy.LAZY,
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(2));
     }
 
     public SessionSettings starting(StartPolicy start, Duration patience) {

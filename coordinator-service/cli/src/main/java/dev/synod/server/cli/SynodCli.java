@@ -64,9 +64,16 @@ public final class SynodCli {
             System.exit(new HealthCommand().call()); // without the parser, which costs more than the check
         } else {
             var verb = arguments.length == 0 ? "" : arguments[0];
+            silenceLog();
             var verbs = new Verbs(backups, tokens);
             System.exit(verb.equals(REHEARSAL) ? rehearse(settings, verbs) : line(verbs, verb).execute(arguments));
         }
+    }
+
+    /** The client logs for applications. A verb says itself what is wrong, and its output may be that of a program. */
+    private static void silenceLog() {
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
     }
 
     /** Executes several verbs in this process, with {@code ,} between them. */

@@ -49,8 +49,7 @@ class EmptyArgumentsTest {
 
     @Test
     void aCommandMayHaveEmptyArguments() {
-        var held = "{\"state\":\"held\",\"fencingToken\":5}";
-        instance.answers("PUT /v1/locks/", held).answers("POST /v1/locks/", held);
+        FakeLeases.at(instance);
 
         assertThat(run("lock x -- test EMPTY = EMPTY").exitCode()).isZero();
     }

@@ -29,11 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class ForeignAnswersTest {
 
-    private static final String HELD = "{\"state\":\"held\",\"fencingToken\":7}";
+    /** The server puts in the name of the hold. */
+    private static final String SESSION = FakeLeases.session("{\"lock\":\"ledger\",\"hold\":\"HOLD\"}");
 
     private final HttpServer server;
     private final ConcurrentHashMap<String, Answer> answers = new ConcurrentHashMap<>();
     private final AtomicInteger renewals = new AtomicInteger();
+    private volatile String hold = "";
     private volatile Answer other = new Answer(200, "<html>Welcome</html>", false);
 
     @TempDir
@@ -62,9 +64,13 @@ class ForeignAnswersTest {
     void serve() {
         server.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();
-            var isRenewal = exchange.getRequestURI().getPath().endsWith("/renew");
+            var isRenewal = exchange.getRequestURI().getPath().endsWith("/keep-alive");
             var request = isRenewal ? "renewal " + renewals.incrementAndGet() : exchange.getRequestMethod();
-            answers.getOrDefault(request, other).send(exchange);
+            if (request.equals("PUT")) {
+                hold = exchange.getRequestURI().getPath().replaceAll(".*/", "");
+            }
+            var answer = answers.getOrDefault(request, other);
+            new Answer(answer.status(), answer.body().replace("HOLD", hold), answer.isSynods()).send(exchange);
         });
         server.start();
     }
@@ -131,8 +137,9 @@ class ForeignAnswersTest {
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
     void onlySynodConfirmsARelease(boolean isSynods, boolean isWarned) {
-        answers.put("PUT", new Answer(200, HELD, true));
-        answers.put("renewal 1", new Answer(200, HELD, true));
+        answers.put("POST", new Answer(201, SESSION, true));
+        answers.put("PUT", new Answer(200, FakeLeases.HELD, true));
+        answers.put("renewal 1", new Answer(200, SESSION, true));
         answers.put("DELETE", new Answer(204, "", isSynods));
 
         var said = run("lock ledger URL -- true");
@@ -144,10 +151,11 @@ class ForeignAnswersTest {
     /** Neither a proxy's 404 ends it, nor does a proxy's 200 prolong it. */
     @Test
     void onlySynodRenewsOrEndsALock() {
-        answers.put("PUT", new Answer(200, HELD, true));
-        answers.put("renewal 1", new Answer(200, HELD, true));
+        answers.put("POST", new Answer(201, SESSION, true));
+        answers.put("PUT", new Answer(200, FakeLeases.HELD, true));
+        answers.put("renewal 1", new Answer(200, SESSION, true));
         answers.put("renewal 2", new Answer(404, "Not found", false));
-        answers.put("renewal 3", new Answer(200, HELD, true));
+        answers.put("renewal 3", new Answer(200, SESSION, true));
 
         var said = run("lock ledger URL --ttl=3s -- sleep 30");
 

@@ -46,8 +46,7 @@ class GuardedCommandTest {
                 "lock x test - = -"
             })
     void theCommandGetsAllOfItsArguments(String line) {
-        var held = "{\"state\":\"held\",\"fencingToken\":5}";
-        instance.answers("PUT /v1/locks/", held).answers("POST /v1/locks/", held);
+        FakeLeases.at(instance);
 
         var run = instance.runWithUrlAt(1, line.split(" "));
 

@@ -1,19 +1,21 @@
 package dev.synod.server.cli;
 
+import static dev.synod.server.cli.FakeLeases.ELECTION;
+import static dev.synod.server.cli.FakeLeases.HELD;
+import static dev.synod.server.cli.FakeLeases.KEEP_ALIVE;
+import static dev.synod.server.cli.FakeLeases.LOCK;
+import static dev.synod.server.cli.FakeLeases.STAND;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,30 +31,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Isolated("it measures times, and the garbage of other tests would stop its JVM")
 class LeaseTest {
 
-    private static final String HELD = "{\"state\":\"held\",\"fencingToken\":5}";
     private static final String FORBIDDEN = "403 {\"type\":\"urn:synod:error:forbidden\"}";
     private static final String NO_QUORUM = "503 {\"type\":\"urn:synod:error:no-quorum\"}";
+    private static final String OVERLOADED = "503 {\"type\":\"urn:synod:error:overloaded\"}";
+    private static final String EXPIRED = "410 {\"type\":\"urn:synod:error:session-expired\"}";
 
     private final FakeInstance instance = new FakeInstance();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final FakeLeases leases = FakeLeases.at(instance);
+    private final CompletableFuture<String> over = new CompletableFuture<>();
 
     @TempDir
     private Path directory;
 
     @AfterEach
     void end() {
-        over.countDown();
+        over.complete(NO_QUORUM);
         instance.close();
     }
 
-    /** Answers with one text after the other, and then always with the last one. */
-    private static String next(Collection<String> answers) {
-        var left = (ArrayDeque<String>) answers;
-        return left.size() > 1 ? left.remove() : left.element();
+    /** Answers a request of this number in another way; the first has the number 1. */
+    private static Supplier<String> once(int number, Supplier<String> other, Supplier<String> usual) {
+        var count = new AtomicInteger();
+        return () -> (count.incrementAndGet() == number ? other : usual).get();
     }
 
-    private static Collection<String> first(String one, String then) {
-        return new ArrayDeque<>(List.of(one, then));
+    /** As an instance answers a request that waits, and that nothing ends. */
+    private static String later(String answer) {
+        return new CompletableFuture<String>().completeOnTimeout(answer, 100, MILLISECONDS).join();
+    }
+
+    private long count(String beginning) {
+        return instance.requests().stream().filter(request -> request.startsWith(beginning)).count();
     }
 
     /** As in {@code curl -d @body.json}. */
@@ -60,7 +69,6 @@ class LeaseTest {
     void aProgramGetsAnArgumentWithAnAtSignUnchanged() throws IOException {
         var body = "@" + Files.writeString(directory.resolve("body.json"), "two words");
         var seen = directory.resolve("seen");
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", HELD);
 
         instance.run("lock", "ledger", "--", "sh", "-c", "echo \"$@\" >\"$0\"", seen.toString(), body, "@@all");
 
@@ -70,81 +78,76 @@ class LeaseTest {
     @Test
     void aProgramIsStoppedBeforeItsLockEndsIfRenewalsHang() throws IOException {
         var stopped = directory.resolve("stopped");
-        var renewals = new AtomicInteger();
-        var renewedAt = new AtomicLong();
-        instance.answers("PUT /v1/locks/ledger/holds/", HELD).answers("POST /v1/locks/ledger/holds/", () -> {
-            if (renewals.incrementAndGet() > 1) {
-                awaitEnd();
-            }
-            renewedAt.compareAndSet(0, System.currentTimeMillis());
-            return HELD;
+        var openedAt = new AtomicLong();
+        instance.answers(KEEP_ALIVE, over::join).answers("POST /v1/sessions", () -> {
+            openedAt.compareAndSet(0, System.currentTimeMillis());
+            return leases.session();
         });
         var program = "trap 'date +%s%3N > " + stopped + "; exit 0' TERM; while :; do sleep 0.05; done";
 
         var run = instance.run("lock", "ledger", "--ttl", "4s", "--", "sh", "-c", program);
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
-        assertThat(Long.parseLong(Files.readString(stopped).strip()) - renewedAt.get()).isLessThan(4_000);
+        assertThat(Long.parseLong(Files.readString(stopped).strip()) - openedAt.get()).isLessThan(4_000);
     }
 
-    /** A load balancer has given that request to a frozen node. The program ends at the fourth of its kind. */
-    @ParameterizedTest
-    @CsvSource({"lock, POST /v1/locks/", "lead, POST /v1/sessions/"})
-    void oneRenewalThatHangsDoesNotEndALease(String verb, String request) {
-        var done = directory.resolve("done");
-        var count = new AtomicInteger();
-        leads(() -> 1);
-        instance.answers("PUT /v1/locks/", HELD).answers(request, () -> {
-            int number = count.incrementAndGet();
-            if (number == 2) {
-                awaitEnd();
-            } else if (number == 4) {
-                assertThat(done.toFile().mkdir()).isTrue();
-            }
-            return HELD;
-        });
-        var program = "until [ -e " + done + " ]; do sleep 0.05; done";
+    /** A load balancer has given that request to a frozen node. The program ends at the third of its kind. */
+    @Test
+    void oneRenewalThatHangsDoesNotEndALease() {
+        instance.answers(KEEP_ALIVE, once(1, over::join, once(2, this::endProgram, leases::session)));
 
-        var run = instance.run(verb, "e", "--ttl", "9s", "--", "sh", "-c", program);
+        var run = instance.run("lock", "e", "--ttl", "9s", "--", "sh", "-c", untilEnded());
 
         assertThat(run.exitCode()).as(run.said()).isZero();
     }
 
-    /** Its session would expire meanwhile. */
-    @Test
-    void aCandidateDoesNotWaitForARequestThatHangs() {
-        var looks = new AtomicInteger();
-        leads(() -> {
-            if (looks.incrementAndGet() == 1) {
-                awaitEnd();
-            }
-            return 1;
-        });
-
-        assertThat(instance.run("lead", "e", "--wait", "0s", "--", "true").exitCode()).isZero();
+    private String untilEnded() {
+        return "until [ -e " + directory.resolve("done") + " ]; do sleep 0.05; done";
     }
 
-    private void awaitEnd() {
-        try {
-            over.await();
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
+    private String endProgram() {
+        assertThat(directory.resolve("done").toFile().mkdir()).isTrue();
+        return leases.session();
+    }
+
+    /** The first instance grants the lease and then hangs. The program ends after the TTL of that grant. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "lead"})
+    void aLeaseIsRenewedAtTheNextInstance(String verb) {
+        instance.answers(KEEP_ALIVE, over::join).answers(ELECTION, once(1, () -> leases.leading(1), over::join));
+        try (var next = new FakeInstance()) {
+            next.answers(KEEP_ALIVE, once(3, this::endProgram, leases::session))
+                    .answers(ELECTION, () -> later(leases.leading(1)))
+                    .answers("DELETE /", "{}");
+
+            var run = next.run(verb, "e", "--ttl=4s", "--url=" + instance.url(), "--", "sh", "-c", untilEnded());
+
+            assertThat(run.exitCode()).as(run.said()).isZero();
+            assertThat(run.said()).isEmpty();
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "lead"})
+    void aStoppedInstanceIsPassedAndIsNamedIfThereIsNoOther(String verb) {
+        var stopped = "--url=http://127.0.0.1:" + Ports.free();
+        assertThat(instance.run(verb, "e", stopped, "--", "true").exitCode()).isZero();
+
+        instance.close();
+        var run = instance.run(verb, "e", "--", "true");
+
+        assertThat(run.exitCode()).isEqualTo(69);
+        assertThat(run.said()).contains("no answer from " + instance.url() + ": nothing listens there");
+    }
+
     @Test
-    void oneErrorOfTheInstanceEndsNeitherTheWaitForALeadNorAGrantedLock() {
-        var looks = new AtomicInteger();
-        var renewals = first("503 {\"type\":\"urn:synod:error:overloaded\"}", HELD);
-        leads(() -> 1);
-        instance.answers("GET /v1/elections/e", () -> looks.getAndIncrement() == 0
-                        ? "500 {\"type\":\"urn:synod:error:internal\"}"
-                        : leading(1))
-                .answers("PUT /v1/locks/ledger/holds/", HELD)
-                .answers("POST /v1/locks/ledger/holds/", () -> next(renewals));
+    void oneErrorOfTheInstanceEndsNeitherTheWaitForALeadNorThatForALock() {
+        var internal = "500 {\"type\":\"urn:synod:error:internal\"}";
+        instance.answers(ELECTION, once(1, () -> internal, () -> later(leases.leading(1))))
+                .answers(LOCK, once(1, () -> OVERLOADED, () -> HELD));
 
         assertThat(instance.run("lead", "e", "--", "true").exitCode()).isZero();
-        assertThat(instance.run("lock", "ledger", "--", "true").exitCode()).isZero();
+        assertThat(instance.run("lock", "ledger", "--wait=9s", "--", "true").exitCode()).isZero();
     }
 
     @ParameterizedTest
@@ -157,57 +160,53 @@ class LeaseTest {
         assertThat(instance.requests()).isEmpty();
     }
 
-    /** Lets the candidate lead, in the term that the supplier says at that moment. */
-    private void leads(IntSupplier term) {
-        instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")
-                .answers("POST /v1/sessions/", "{}")
-                .answers("GET /v1/elections/e", () -> leading(term.getAsInt()));
-    }
+    @ParameterizedTest
+    @CsvSource({"lock, 0s", "lead, 999ms", "lock, 999999999h"})
+    void aTtlOutOfRangeIsRefusedInOneLine(String verb, String ttl) {
+        instance.answers("POST /v1/sessions", "400 {\"type\":\"urn:synod:error:invalid-request\"}");
 
-    private String leading(int term) {
-        var put = instance.requests().getFirst();
-        return "{\"position\":1,\"term\":%d,\"leader\":{\"session\":\"s@1\",\"candidate\":\"%s\"}}"
-                .formatted(term, put.substring(put.lastIndexOf('/') + 1));
+        var refused = instance.run(verb, "e", "--ttl", ttl, "--", "true");
+
+        assertThat(refused.exitCode()).as(refused.said()).isEqualTo(77);
+        assertThat(refused.said()).contains("400 invalid-request").hasLineCount(1);
     }
 
     /** An instance ends all waits of a caller whose token or right was replaced. */
     @Test
     void aWaitThatIsRefusedOnceGoesOn() {
-        var holds = first(FORBIDDEN, HELD);
-        var looks = new AtomicInteger();
-        leads(() -> 1);
-        instance.answers("GET /v1/elections/e", () -> looks.incrementAndGet() == 1 ? FORBIDDEN : leading(1))
-                .answers("PUT /v1/locks/", () -> next(holds))
-                .answers("POST /v1/locks/", HELD);
+        instance.answers(STAND, () -> leases.candidate(1).replace("\"leader\"", "\"candidate\""))
+                .answers(ELECTION, once(1, this::withoutLeader, once(1, () -> FORBIDDEN, () -> leases.leading(1))))
+                .answers(LOCK, once(1, () -> FORBIDDEN, () -> HELD));
 
         assertThat(instance.run("lead", "e", "--", "true").exitCode()).isZero();
         assertThat(instance.run("lock", "e", "--wait", "9s", "--", "true").exitCode()).isZero();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"lock", "lead"})
-    void aWaitEndsIfItsRightIsGone(String verb) {
-        leads(() -> 1);
-        instance.answers("GET /v1/elections/e", FORBIDDEN).answers("PUT /v1/locks/", FORBIDDEN);
+    private String withoutLeader() {
+        return "{\"position\":1,\"candidates\":[" + leases.candidate(1) + "]}";
+    }
 
-        assertThat(instance.run(verb, "e", "--wait", "9s", "--", "true").exitCode()).isEqualTo(77);
+    @ParameterizedTest
+    @CsvSource({
+        "lock, POST /v1/sessions", "lead, POST /v1/sessions", "lock, " + LOCK, "lead, " + STAND, "lead, " + ELECTION
+    })
+    void aWaitEndsIfItsRightIsGone(String verb, String request) {
+        instance.answers(request, FORBIDDEN);
+
+        assertThat(instance.run(verb, "e", "--wait", "1h", "--", "true").exitCode()).isEqualTo(77);
     }
 
     @ParameterizedTest
     @CsvSource({FORBIDDEN + ", its renewal was refused: 403 forbidden", NO_QUORUM + ", answered 503 no-quorum"})
     void aLossSaysWhyItsRenewalsFailed(String failure, String said) {
-        var renewals = first(HELD, failure);
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+        instance.answers(KEEP_ALIVE, failure);
 
-        var run = instance.run("lock", "e", "--ttl", "3s", "--", "sleep", "20");
-
-        assertThat(run.said()).contains(said);
+        assertThat(instance.run("lock", "e", "--ttl", "3s", "--", "sleep", "20").said()).contains(said);
     }
 
     @Test
     void aRefusalIsNamedAlsoAfterAnotherFailure() {
-        var renewals = new ArrayDeque<>(List.of(HELD, NO_QUORUM, FORBIDDEN));
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+        instance.answers(KEEP_ALIVE, once(1, () -> NO_QUORUM, () -> FORBIDDEN));
 
         assertThat(instance.run("lock", "e", "--ttl", "4s", "--", "sleep", "20").said()).contains("403 forbidden");
     }
@@ -215,9 +214,10 @@ class LeaseTest {
     /** Its program has the old token, which others refuse. */
     @Test
     void aLeadThatWasLostAndRegainedIsLost() {
-        leads(new AtomicInteger()::incrementAndGet);
+        var ready = directory.resolve("ready");
+        instance.answers(ELECTION, () -> later(leases.leading(Files.exists(ready) ? 2 : 1)));
 
-        var run = instance.run("lead", "e", "--", "sleep", "20");
+        var run = instance.run("lead", "e", "--", "sh", "-c", "touch " + ready + "; exec sleep 20");
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
         assertThat(run.said()).contains("SIGTERM", "another candidate has led meanwhile");
@@ -225,43 +225,42 @@ class LeaseTest {
 
     @Test
     void aLockThatWasLostSinceTheLastRenewalIsNoSuccess() {
-        assertIsLoss("410 {\"type\":\"urn:synod:error:hold-released\"}", "the command ended with 0, but");
+        assertIsLoss(EXPIRED, "410 session-expired");
+        assertIsLoss(FakeLeases.session(""), "the hold with fencing token 5 has ended");
     }
 
-    /** The lock was broken, and a delayed copy of the first request has created a hold with the same name. */
-    @ParameterizedTest
-    @ValueSource(strings = {"{\"state\":\"waiting\"}", "{\"state\":\"held\",\"fencingToken\":9}"})
-    void theRenewalOfAnotherHoldIsALoss(String another) {
-        assertIsLoss(another, "fencing token 5");
-    }
-
-    private void assertIsLoss(String secondRenewal, String message) {
-        var renewals = first(HELD, secondRenewal);
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+    private void assertIsLoss(String renewal, String message) {
+        instance.answers(KEEP_ALIVE, renewal);
 
         var run = instance.run("lock", "ledger", "--ttl", "1h", "--", "true");
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(74);
-        assertThat(run.said()).contains(message);
+        assertThat(run.said()).contains("the command ended with 0, but", message);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"lock", "lead"})
-    void aProgramDoesNotStartIfTheFirstRenewalTakesLongerThanItLasts(String verb) {
-        leads(() -> 1);
-        Supplier<String> late = () -> new CompletableFuture<String>().completeOnTimeout(HELD, 1, SECONDS).join();
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", late).answers("POST /v1/sessions/", late);
+    void aProgramDoesNotStartIfItsGrantComesAfterTheEndOfItsSession(String verb) {
+        var started = directory.resolve("started");
+        instance.answers(KEEP_ALIVE, NO_QUORUM)
+                .answers("POST /v1/sessions", once(1, leases::session, () -> NO_QUORUM))
+                .answers(LOCK, () -> afterTheTtl(HELD))
+                .answers(STAND, () -> afterTheTtl(leases.candidate(1)));
 
-        var run = instance.run(verb, "e", "--ttl", "1s", "--wait", "0s", "--", "true");
+        var run = instance.run(verb, "e", "--ttl", "1s", "--wait", "0s", "--", "touch", started.toString());
 
         assertThat(run.exitCode()).as(run.said()).isEqualTo(75);
         assertThat(run.said()).contains("not acquired: no renewal was answered in time");
+        assertThat(started).doesNotExist();
+    }
+
+    private static String afterTheTtl(String answer) {
+        return new CompletableFuture<String>().completeOnTimeout(answer, 1, SECONDS).join();
     }
 
     @Test
     void aProgramThatEndsWithinItsTtlNeedsNoAnswerForItsSuccess() {
-        var renewals = first(HELD, "503 {\"type\":\"urn:synod:error:no-quorum\"}");
-        instance.answers("PUT /v1/locks/", HELD).answers("POST /v1/locks/", () -> next(renewals));
+        instance.answers(KEEP_ALIVE, NO_QUORUM);
 
         assertThat(instance.run("lock", "ledger", "--ttl", "1h", "--", "true").exitCode()).isZero();
     }
@@ -269,31 +268,33 @@ class LeaseTest {
     /** A node that has no room for one more wait answers at once, and each request is a decree. */
     @Test
     void aWaitThatIsAnsweredEarlyIsNoBusyLoop() {
-        instance.answers("PUT /v1/locks/ledger/holds/", "{\"state\":\"waiting\"}");
+        var refused = new CompletableFuture<String>();
+        instance.answers(LOCK, () -> refused.completeOnTimeout(FORBIDDEN, 1, SECONDS).getNow(FakeLeases.WAITING));
 
-        instance.run("lock", "ledger", "--wait", "1s", "--", "true");
+        instance.run("lock", "ledger", "--wait", "1h", "--", "true");
 
-        assertThat(instance.requests()).filteredOn(request -> request.startsWith("PUT")).hasSizeBetween(1, 7);
+        assertThat(count(LOCK)).isBetween(1L, 7L);
     }
 
     @Test
     void aCandidateWithALongTtlWaitsNoLongerInOneRequestThanProxiesAllow() {
-        leads(() -> 1);
+        instance.answers(ELECTION, once(3, () -> leases.leading(2), () -> later(leases.leading(1))));
 
-        assertThat(instance.run("lead", "e", "--ttl", "1h", "--", "true").exitCode()).isZero();
+        instance.run("lead", "e", "--ttl", "1h", "--", "sleep", "20"); // until that change of the term
+
         assertThat(instance.requests())
-                .filteredOn(request -> request.startsWith("GET "))
-                .isNotEmpty()
-                .allMatch(request -> request.matches(".*wait=(30000|0)ms"));
+                .filteredOn(request -> request.startsWith(ELECTION))
+                .hasSizeGreaterThan(2)
+                .allMatch(request -> request.matches(".*wait=(30s|0m?s)"));
     }
 
     @Test
     void aCandidateStaysAndLeadsAtANodeThatHasNoRoomForWaits() {
-        instance.answers("PUT /v1/elections/e/candidates/", "{\"session\":\"s@1\"}")
-                .answers("POST /v1/sessions/", "{}")
-                .answers("GET /v1/elections/e", "503 {\"type\":\"urn:synod:error:overloaded\"}")
-                .answers("GET /v1/elections/e?afterPosition=0&wait=0ms", "{\"position\":1}")
-                .answers("GET /v1/elections/e?afterPosition=1&wait=0ms", () -> leading(1));
+        Supplier<String> waiting = () -> leases.candidate(1).replace("\"leader\"", "\"candidate\"");
+        instance.answers(STAND, waiting)
+                .answers(ELECTION, OVERLOADED)
+                .answers(ELECTION + "e?afterPosition=0&", once(1, this::withoutLeader, () -> leases.leading(1)))
+                .answers(ELECTION + "e?afterPosition=1&wait=0", () -> leases.leading(1));
 
         var run = instance.run("lead", "e", "--ttl", "4s", "--wait", "10s", "--", "true");
 
@@ -302,9 +303,7 @@ class LeaseTest {
 
     @Test
     void aCandidateTriesToEnterUntilItsWaitIsOver() {
-        leads(() -> 1);
-        var entries = first("503 {\"type\":\"urn:synod:error:no-quorum\"}", "{\"session\":\"s@1\"}");
-        instance.answers("PUT /v1/elections/e/candidates/", () -> next(entries));
+        instance.answers(STAND, () -> count(STAND) < 8 ? NO_QUORUM : leases.candidate(1));
 
         assertThat(instance.run("lead", "e", "--wait", "30s", "--", "true").exitCode()).isZero();
     }
@@ -322,40 +321,29 @@ class LeaseTest {
     void aBlankInANameDoesNotBecomeAPlus() {
         instance.run("lock", "a b", "--", "true");
 
-        assertThat(instance.requests().getFirst()).startsWith("PUT /v1/locks/a%20b/");
+        assertThat(instance.requests()).anyMatch(request -> request.startsWith(LOCK + "a%20b/"));
     }
 
     /** A proxy may let one request through and not the other. */
     @ParameterizedTest
-    @CsvSource({"lock, 503 overloaded, 69", "lock, 410 hold-released, 75", "lead, 410 session-expired, 75"})
-    void aLeaseThatIsGrantedButNeverRenewedIsAskedForWithPausesUntilTheWaitIsOver(
-            String verb, String renewal, int exitCode) {
-        var refusal = renewal.replace(" ", " {\"type\":\"urn:synod:error:") + "\"}";
-        instance.answers("PUT /v1/locks/ledger/holds/", () -> granted(HELD))
-                .answers("PUT /v1/elections/ledger/candidates/", () -> granted("{\"session\":\"s@1\"}"))
-                .answers("GET /v1/elections/ledger", "{\"position\":1}")
-                .answers("POST /v1/", refusal);
+    @CsvSource({"lock, " + OVERLOADED, "lock, " + EXPIRED, "lead, " + EXPIRED})
+    void aSessionThatIsOpenedButNeverRenewedIsAskedForWithPausesUntilTheWaitIsOver(String verb, String renewal) {
+        instance.answers(KEEP_ALIVE, renewal)
+                .answers(LOCK, () -> afterTheTtl("409 {\"type\":\"urn:synod:error:lock-unavailable\"}"))
+                .answers(STAND, () -> leases.candidate(1).replace("\"leader\"", "\"candidate\""))
+                .answers(ELECTION, () -> later(withoutLeader()));
 
-        var run = instance.run(verb, "ledger", "--wait", "300ms", "--", "true");
+        var run = instance.run(verb, "ledger", "--ttl", "1s", "--wait", "1s", "--", "true");
 
-        assertThat(run.exitCode()).as(run.said()).isEqualTo(exitCode);
-        assertThat(grants()).isBetween(1L, 5L);
-    }
-
-    /** Ends a verb that asks without pauses, so that the test ends too. */
-    private String granted(String answer) {
-        return grants() <= 50 ? answer : "403 {\"type\":\"urn:synod:error:forbidden\"}";
-    }
-
-    private long grants() {
-        return instance.requests().stream().filter(request -> request.startsWith("PUT ")).count();
+        assertThat(run.exitCode()).as(run.said()).isEqualTo(75);
+        assertThat(instance.requests()).filteredOn("POST /v1/sessions"::equals).hasSizeBetween(1, 9);
     }
 
     @Test
     void aCandidateIsWithdrawnAlsoIfItsEntryHadAnUnknownOutcome() {
-        instance.answers("PUT /v1/elections/e/candidates/", "504 {\"type\":\"urn:synod:error:unknown-outcome\"}");
+        instance.answers(STAND, "504 {\"type\":\"urn:synod:error:unknown-outcome\"}");
 
         assertThat(instance.run("lead", "e", "--", "true").exitCode()).isEqualTo(69);
-        assertThat(instance.requests().getLast()).startsWith("DELETE /v1/elections/e/candidates/");
+        assertThat(count("DELETE /v1/elections/e/candidates/")).isPositive();
     }
 }

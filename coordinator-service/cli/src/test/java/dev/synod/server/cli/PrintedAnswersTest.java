@@ -24,8 +24,8 @@ class PrintedAnswersTest {
 
     private final String ledger = """
             {"lock":"ledger","mode":"exclusive","fencingToken":1077,"holders":[{"lock":"ledger","hold":"a1",\
-            "session":"billing-0@1042","mode":"exclusive","state":"held","fencingToken":1077,"grantedAt":"%s"}],\
-            "waiting":[{"hold":"b1","session":"web-1@988","mode":"exclusive","queuePosition":1}]}"""
+            "session":"billing-0@1042","mode":"exclusive","state":"held","fencingToken":1077,"grantedAt":"%s",\
+            "grantedPosition":1077}],"waiting":[{"hold":"b1","session":"web-1@988","mode":"exclusive","queuePosition":1}]}"""
             .formatted(Instant.now().minus(185, ChronoUnit.MINUTES));
 
     private static final String AT_A_SIDECAR = """
@@ -70,11 +70,11 @@ class PrintedAnswersTest {
 
     @Test
     void whatANewerReleaseAddsIsPassedOnAsJsonAndBreaksNoTable() {
-        var newer = ledger.replace("\"state\":\"held\"", "\"state\":\"lent\",\"lender\":[1.50]");
-        instance.answers("GET /v1/locks/ledger", newer);
+        var newer = "{\"candidates\":[{\"candidate\":\"a\",\"state\":\"deputy\",\"weight\":1.50}]}";
+        instance.answers("GET /v1/elections/e", newer);
 
-        assertThat(instance.run("locks", "ledger").said()).containsPattern("billing-0@1042 +- +exclusive");
-        assertThat(instance.run("locks", "ledger", "--output=json").said().strip()).isEqualTo(newer);
+        assertThat(instance.run("elections", "e").said()).containsPattern("\na +- ");
+        assertThat(instance.run("elections", "e", "--output=json").said().strip()).isEqualTo(newer);
     }
 
     @Test
@@ -247,11 +247,11 @@ class PrintedAnswersTest {
 
     @Test
     void whoMayNotReadAnElectionCannotLeadItAndLeavesNoCandidate() {
-        instance.answers("PUT /v1/elections/reports/candidates/", "{\"session\":\"cron@7\"}")
-                .answers("GET /v1/elections/reports", "403 {\"type\":\"urn:synod:error:forbidden\"}");
+        FakeLeases.at(instance);
+        instance.answers("GET /v1/elections/reports", "403 {\"type\":\"urn:synod:error:forbidden\"}");
 
         assertThat(instance.run("lead", "reports", "--", "true").exitCode()).isEqualTo(77);
-        assertThat(instance.requests().getLast()).startsWith("DELETE /v1/elections/reports/candidates/");
+        assertThat(instance.requests()).anyMatch(sent -> sent.startsWith("DELETE /v1/elections/reports/candidates/"));
     }
 
     /** Else an operator could break a lock of another cluster. */
@@ -424,7 +424,10 @@ class PrintedAnswersTest {
 
     @Test
     void aLockThatIsNotFreeNamesItsHolder() {
-        var holder = "{\"session\":\"cron@9\",\"grantedAt\":\"" + Instant.now().minusSeconds(190) + "\"}";
+        var holder = FakeLeases.HELD
+                .replace("s@1", "cron@9")
+                .replace("2026-12-24T03:00:00Z", Instant.now().minusSeconds(190).toString());
+        FakeLeases.at(instance);
         instance.answers("PUT /v1/locks/ledger", "409 {\"type\":\"urn:synod:error:lock-unavailable\",\"holders\":["
                 + holder + "],\"queueLength\":2}");
 

@@ -30,7 +30,7 @@ class CallersIT {
         Files.writeString(callers(), "callers:\n");
         var operator = CallerTokens.create(callers(), "operator", "*:*:*").toString();
         var reports =
-                CallerTokens.create(callers(), "reports", "sessions:open:cli*", "locks:acquire:reports.*").toString();
+                CallerTokens.create(callers(), "reports", "sessions:open:lock.*", "locks:acquire:reports.*").toString();
         var settings = List.of(
                 "--server.address=0.0.0.0",
                 "--server.port=" + Ports.free(),

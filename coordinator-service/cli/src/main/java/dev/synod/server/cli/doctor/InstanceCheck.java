@@ -1,5 +1,7 @@
 package dev.synod.server.cli.doctor;
 
+import static dev.synod.client.SessionSettings.CLOCK_RATE_BOUND;
+
 import dev.synod.api.Cluster;
 import dev.synod.api.ProblemList;
 import dev.synod.server.cli.command.StatusCommand;
@@ -18,9 +20,6 @@ import java.util.stream.Collectors;
 final class InstanceCheck {
 
     private static final Duration WITHIN = Duration.ofSeconds(10);
-
-    /** Sessions rely on clocks whose rates differ by less than this. */
-    private static final double CLOCK_RATE_BOUND = 0.05;
 
     private static final double GIBI = 1L << 30;
 

@@ -4,6 +4,7 @@ import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERT
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import java.io.IOException;
 import java.util.List;
@@ -41,6 +42,16 @@ public record HttpReply(int status, String body) {
             .build();
 
     private static final String TOKEN_HINT = " Set a valid token in SYNOD_TOKEN, or name its file with --token-file.";
+
+    /** The reply that has this problem. */
+    public static HttpReply of(Problem problem) {
+        return new HttpReply(problem.status(), text(problem));
+    }
+
+    /** What an instance would reply to a request that cannot be sent. */
+    public static HttpReply invalid(String detail) {
+        return of(Problem.of(ProblemType.INVALID_REQUEST, detail, Map.of()));
+    }
 
     private static void emptyIfAbsent(MutableConfigOverride type) {
         type.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
@@ -99,8 +110,13 @@ public record HttpReply(int status, String body) {
 
     /** The same, but empty in both cases. */
     public <T> Optional<T> ifReadable(Class<T> type) {
+        return ok() ? bodyAs(type) : Optional.empty();
+    }
+
+    /** The body as a record, whatever the status; empty if it is no such record. */
+    public <T> Optional<T> bodyAs(Class<T> type) {
         try {
-            return ok() ? Optional.ofNullable(JSON.readValue(body, type)) : Optional.empty();
+            return Optional.ofNullable(JSON.readValue(body, type));
         } catch (JacksonException unreadable) {
             return Optional.empty();
         }

@@ -2,13 +2,12 @@ package dev.synod.server.cli.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.api.BearerToken;
-import dev.synod.api.Problem;
-import dev.synod.api.ProblemType;
 import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.Answer;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
 import dev.synod.api.http.HttpConnection.Request;
 import dev.synod.api.http.PathNames;
+import dev.synod.client.rest.ClientCredentials;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -47,7 +46,7 @@ public final class InstanceClient {
             .changeDefaultPropertyInclusion(absent -> absent.withValueInclusion(JsonInclude.Include.NON_ABSENT))
             .build();
 
-    private static final Duration TO_CONNECT = Duration.ofSeconds(2);
+    public static final Duration TO_CONNECT = Duration.ofSeconds(2);
 
     /** An instance answers within 5 s, and the time that the request may wait for a lock. */
     private static final Duration ANSWER = Duration.ofSeconds(20);
@@ -82,6 +81,11 @@ public final class InstanceClient {
     /** All instances, in the order in which the user has named them. */
     public List<URI> urls() {
         return urls;
+    }
+
+    /** The token and the trusted authorities, for a client that keeps a session. */
+    public ClientCredentials credentials() {
+        return new ClientCredentials(token::newest, () -> trust);
     }
 
     /** A client for each instance, which asks no other. */
@@ -166,11 +170,15 @@ public final class InstanceClient {
         return send(new Request(method, path, headers(token.newest()), json), within);
     }
 
-    private Answer send(Request request, Duration within) throws IOException {
-        if (segments(request.path()).anyMatch(PathNames::canChangePath)) {
-            var problem = Problem.of(ProblemType.INVALID_REQUEST, "a name " + PathNames.RULE, Map.of());
-            return new Answer(problem.status(), Map.of(), JSON.writeValueAsBytes(problem));
+    /** @throws HttpReply.RefusedException if a proxy could take a path with this name for another one */
+    public static void checkName(String name) {
+        if (PathNames.canChangePath(name)) {
+            throw HttpReply.invalid("a name " + PathNames.RULE).refusal();
         }
+    }
+
+    private Answer send(Request request, Duration within) throws IOException {
+        segments(request.path()).forEach(InstanceClient::checkName);
         // Health and metrics are those of one instance.
         return request.path().startsWith("/v1/") ? inTurn(request, within) : exchange(url, request, within);
     }
@@ -251,7 +259,7 @@ public final class InstanceClient {
      * Explains a failure without quoting a reply: a proxy or a wrong port may send back the request, with its token.
      * Only errors from before the request was sent are repeated.
      */
-    private static String why(IOException unanswered) {
+    public static String why(IOException unanswered) {
         var cause = unanswered instanceof NotConnectedException unsent ? unsent.reason() : unanswered;
         return switch (cause) {
             case UnknownHostException unknown -> "no machine has this name";

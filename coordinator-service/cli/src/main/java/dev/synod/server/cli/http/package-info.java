@@ -1,7 +1,7 @@
 /**
- * The HTTP clients that the command line uses to talk to a node.
+ * Sends the requests of verbs to one of several nodes, and reads their answers.
  *
- * <p>Door: {@link InstanceClient}. Imports: {@code java.net}, Jackson, picocli.
+ * <p>Door: {@link InstanceClient}. Imports: {@code dev.synod.api}, {@code dev.synod.client}, Jackson, picocli.
  *
  * <p>Read first: {@link InstanceClient}, then {@link HttpReply}.
  */

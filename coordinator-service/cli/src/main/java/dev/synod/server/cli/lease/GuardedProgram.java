@@ -7,7 +7,6 @@ import dev.synod.server.cli.process.ProcessFamily;
 import dev.synod.server.cli.process.ProcessTermination;
 import dev.synod.server.cli.process.StopSignal;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +34,22 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
             + " processes that the command leaves behind when it ends by itself; they delay the release by 1 s. The"
             + " command inherits no file descriptors above 2.";
 
+    /** On a busy machine, it took two thirds of a second until a program had handled its signal. */
+    static final Duration SHORTEST_STOP = Duration.ofSeconds(1);
+
+    /** The most time that a program gets between SIGTERM and SIGKILL. */
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
+
     /** How long a signal to this process may take to become an interrupt, on a busy machine. */
     private static final Duration UNTIL_INTERRUPT = Duration.ofSeconds(1);
+
+    /**
+     * The time between SIGTERM and SIGKILL after a loss: a sixth of the TTL, within bounds. With a TTL of 4 s or more,
+     * it is over before the cluster can give the lease to another.
+     */
+    static Duration toStop(Duration ttl) {
+        return Duration.ofMillis(Math.clamp(ttl.toMillis() / 6, SHORTEST_STOP.toMillis(), LONGEST_STOP.toMillis()));
+    }
 
     /** The names of the machine and the process, for people who look at the session. */
     static String processName(String verb) {
@@ -50,13 +63,13 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
      *
      * @param variable has the name of the lock or election in the program's environment
      */
-    int run(RenewedLease lease, Optional<Duration> wait, Map.Entry<String, String> variable) {
+    int run(ProgramLease lease, Optional<Duration> wait, Map.Entry<String, String> variable) {
         try {
             var token = lease.acquire(wait);
             return token.isPresent()
                     ? run(lease, Map.ofEntries(variable, Map.entry("SYNOD_FENCING_TOKEN", token.get().toString())))
                     : leave(lease, ExitCode.NOT_ACQUIRED, lease.obstacle());
-        } catch (InterruptedException | InterruptedIOException stopped) {
+        } catch (InterruptedException stopped) {
             return leave(lease, ExitCode.STOPPED, "stopped while waiting");
         } catch (RefusedException refused) {
             return leave(lease, ExitCode.REFUSED, String.valueOf(refused.getMessage()));
@@ -66,17 +79,17 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
     }
 
     /** Gives the lease back in every case: the cluster may have received a request whose answer was lost. */
-    private int leave(RenewedLease lease, int code, String why) {
+    private int leave(ProgramLease lease, int code, String why) {
         tell("not acquired: " + why);
         StopSignal.regardless(lease::leave);
         return code;
     }
 
-    private int run(RenewedLease lease, Map<String, String> variables) {
+    private int run(ProgramLease lease, Map<String, String> variables) {
         var builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
         try {
-            return underRenewal(lease, ProcessFamily.start(builder));
+            return underLease(lease, ProcessFamily.start(builder));
         } catch (IOException cannotStart) {
             tell(String.valueOf(cannotStart.getMessage()));
             return ExitCode.NO_SUCH_COMMAND;
@@ -87,14 +100,14 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         }
     }
 
-    private int underRenewal(RenewedLease lease, ProcessFamily family) {
+    private int underLease(ProgramLease lease, ProcessFamily family) {
         var running = family.program();
         var lost = new CompletableFuture<String>();
-        var renewer = Thread.ofVirtual().name("synod-renewal").start(() -> {
+        var watcher = Thread.ofVirtual().name("synod-lease").start(() -> {
             try {
-                lost.complete(lease.keepAlive());
+                lost.complete(lease.awaitLoss());
             } catch (InterruptedException over) {
-                // The program has ended, so there is nothing to renew.
+                // The program has ended, so there is nothing to watch.
             } catch (RuntimeException | Error failure) {
                 lost.complete("the renewals have failed with " + failure);
             }
@@ -107,20 +120,20 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
             }
             if (lost.isDone() && running.isAlive()) {
                 tell("lost, so the command gets SIGTERM: " + lost.join());
-                ProcessTermination.of(family, RenewedLease.toStop(lease.ttl()));
+                ProcessTermination.of(family, toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
-            renewer.interrupt();
-            renewer.join();
+            watcher.interrupt();
+            watcher.join();
             // It may be lost since the last renewal, or this process may have been paused.
             var loss = lost.isDone() ? Optional.of(lost.join()) : lease.loss();
             if (loss.isPresent()) {
                 tell("the command ended with " + running.exitValue() + ", but perhaps after the loss: " + loss.get());
-                ProcessTermination.of(family, RenewedLease.toStop(lease.ttl()));
+                ProcessTermination.of(family, toStop(lease.ttl()));
                 return ExitCode.LOCK_LOST;
             }
         } catch (InterruptedException stopped) {
-            stop(family, lost, RenewedLease.toStop(lease.ttl()));
+            stop(family, lost, toStop(lease.ttl()));
             if (lost.isDone()) {
                 tell("lost while the command was being stopped: " + lost.join());
                 return ExitCode.LOCK_LOST;
@@ -128,7 +141,7 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         } catch (ExecutionException impossible) {
             throw new IllegalStateException(impossible);
         } finally {
-            renewer.interrupt();
+            watcher.interrupt();
         }
         return running.onExit().join().exitValue();
     }
@@ -138,10 +151,10 @@ record GuardedProgram(String what, List<String> command, PrintWriter err) {
         var overdue = lost.thenCompose(why -> new CompletableFuture<String>()
                 .completeOnTimeout(why, afterLoss.toNanos(), TimeUnit.NANOSECONDS));
         if (family.program().isAlive()) {
-            ProcessTermination.of(family, RenewedLease.LONGEST_STOP, overdue);
+            ProcessTermination.of(family, LONGEST_STOP, overdue);
         } else { // so the whole group has had the signal, and a second one would cut its clean-up short
-            ProcessTermination.await(family, RenewedLease.LONGEST_STOP.minus(RenewedLease.SHORTEST_STOP), lost);
-            ProcessTermination.of(family, RenewedLease.SHORTEST_STOP, overdue);
+            ProcessTermination.await(family, LONGEST_STOP.minus(SHORTEST_STOP), lost);
+            ProcessTermination.of(family, SHORTEST_STOP, overdue);
         }
     }
 

@@ -72,8 +72,7 @@ public final class LeadCommand extends InstanceCommand {
 
     @Override
     public Integer call() throws Exception {
-        var process = GuardedProgram.processName("lead");
-        var candidacy = new Candidacy(instance(), encoded(election), process, ttl, value);
+        var candidacy = new ProgramLead(ProgramSession.of(instance(), "lead", ttl), election, value.orElse(""));
         var program = new GuardedProgram("election " + election, command, err());
         return StopSignal.interrupts(() -> program.run(candidacy, wait, Map.entry("SYNOD_ELECTION", election)));
     }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -66,9 +65,7 @@ public final class LockCommand extends InstanceCommand {
 
     @Override
     public Integer call() throws Exception {
-        var process = GuardedProgram.processName("lock");
-        var path = "/v1/locks/" + encoded(lock) + "/holds/" + process + "-" + UUID.randomUUID();
-        var hold = new LockHold(instance(), path, process, ttl);
+        var hold = new ProgramLock(ProgramSession.of(instance(), "lock", ttl), lock);
         var program = new GuardedProgram("lock " + lock, command, err());
         return StopSignal.interrupts(() -> program.run(hold, Optional.of(wait), Map.entry("SYNOD_LOCK", lock)));
     }

@@ -3,13 +3,11 @@ package dev.synod.server.cli.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.server.cli.Eventually;
-import dev.synod.server.cli.http.HttpReply;
-import dev.synod.server.cli.http.InstanceClient;
 import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -200,43 +198,40 @@ class GuardedProgramTest {
         String await() throws IOException, InterruptedException;
     }
 
-    /** Is granted at once, and lost in its first renewal. */
-    private static final class ScriptedLease extends RenewedLease {
+    /** Is granted at once, and lost when the test says so. */
+    private record ScriptedLease(Loss script) implements ProgramLease {
 
-        private final Loss loss;
-
-        ScriptedLease(Loss loss) {
-            super(new InstanceClient(URI.create("http://localhost")), Duration.ofSeconds(6));
-            this.loss = loss;
+        @Override
+        public Duration ttl() {
+            return Duration.ofSeconds(6);
         }
 
         @Override
-        Optional<Long> acquire(Optional<Duration> wait) {
+        public Optional<Long> acquire(Optional<Duration> wait) {
             return Optional.of(5L);
         }
 
         @Override
-        String obstacle() {
+        public String obstacle() {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        HttpReply sendRenewal(Duration within) {
-            throw new UnsupportedOperationException();
+        public String awaitLoss() throws InterruptedException {
+            try {
+                return script.await();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
         }
 
         @Override
-        Optional<String> renewWhenDue() throws IOException, InterruptedException {
-            return Optional.of(loss.await());
-        }
-
-        @Override
-        Optional<String> confirm(Duration within) {
+        public Optional<String> loss() {
             return Optional.empty();
         }
 
         @Override
-        boolean leave() {
+        public boolean leave() {
             return true;
         }
     }

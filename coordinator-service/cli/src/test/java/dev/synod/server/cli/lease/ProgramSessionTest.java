@@ -7,12 +7,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RenewedLeaseTest {
+class ProgramSessionTest {
+
+    private static Duration lasting(Duration ttl) {
+        return Duration.ofNanos(Math.round(ttl.toNanos() * (1 - ProgramSession.margin(ttl))));
+    }
 
     @ParameterizedTest
-    @CsvSource({"1000, 950", "4000, 2800", "10000, 7833", "12000, 9400", "60000, 52000"})
+    @CsvSource({"1000, 950", "4000, 2800", "10000, 7834", "12000, 9400", "60000, 52000"})
     void aHolderGivesUpInTimeToStopItsProgram(long ttl, long lasting) {
-        assertThat(RenewedLease.lasting(Duration.ofMillis(ttl))).hasMillis(lasting);
+        assertThat(lasting(Duration.ofMillis(ttl))).hasMillis(lasting);
     }
 
     @ParameterizedTest
@@ -20,7 +24,7 @@ class RenewedLeaseTest {
     void sigkillComesWithinTheTtlEvenIfThisClockIsSlow(long millis) {
         var ttl = Duration.ofMillis(millis);
 
-        assertThat(RenewedLease.lasting(ttl).plus(RenewedLease.toStop(ttl)))
+        assertThat(lasting(ttl).plus(GuardedProgram.toStop(ttl)))
                 .isLessThanOrEqualTo(ttl.multipliedBy(95).dividedBy(100));
     }
 }
