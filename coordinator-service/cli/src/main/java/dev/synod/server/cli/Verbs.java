@@ -5,6 +5,7 @@ import dev.synod.server.cli.command.ElectionsCommand;
 import dev.synod.server.cli.command.EventsCommand;
 import dev.synod.server.cli.command.FoundCommand;
 import dev.synod.server.cli.command.JobsCommand;
+import dev.synod.server.cli.command.ListenersCommand;
 import dev.synod.server.cli.command.LocksCommand;
 import dev.synod.server.cli.command.MembersCommand;
 import dev.synod.server.cli.command.PublishCommand;
@@ -53,6 +54,7 @@ record Verbs(SnapshotTools backups, TokenTools tokens) implements CommandLine.IF
         classes.put("resume", JobsCommand.Resume.class);
         classes.put("topics", TopicsCommand.class);
         classes.put("events", EventsCommand.class);
+        classes.put("listeners", ListenersCommand.class);
         classes.put("publish", PublishCommand.class);
         classes.put("lock", LockCommand.class);
         classes.put("lead", LeadCommand.class);

@@ -49,7 +49,7 @@ public record Terminal(Optional<Integer> width, Palette palette) {
             return switch (state) {
                 case "presiding", "held", "leader", "succeeded", "ok" -> Optional.of(GOOD);
                 case "catching-up", "waiting", "warning", "paused", "skipped" -> Optional.of(WARNING);
-                case "unreachable", "failed", "abandoned", "error" -> Optional.of(BAD);
+                case "unreachable", "failed", "failing", "abandoned", "error" -> Optional.of(BAD);
                 default -> Optional.empty();
             };
         }
