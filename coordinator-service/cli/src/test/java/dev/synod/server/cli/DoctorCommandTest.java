@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Does the doctor call a healthy cluster healthy, and no other? */
 @Timeout(60)
@@ -64,6 +66,24 @@ class DoctorCommandTest {
                 .contains("1 problem.");
         assertThat(instance.run("doctor", "--output=json").said())
                 .contains("\"code\":\"lock-held-long\"", "\"remedy\":\"synod why lock ledger\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topic-full, error", "listener-behind, warning", "listener-failing, warning", "listener-lost-events, warning"
+    })
+    void allIsNotWellBesideAListenersProblem(String code, String severity) {
+        instance.answers("GET /v1/problems", """
+                {"problems":[{"code":"%s","severity":"%s","text":"The listener billing is stuck.",\
+                "remedy":"synod listeners","about":{"kind":"topic","name":"orders"}}]}""".formatted(code, severity));
+
+        var doctor = instance.run("doctor");
+
+        assertThat(doctor.exitCode()).isOne();
+        assertThat(doctor.said())
+                .startsWith(severity)
+                .contains("The listener billing is stuck.", "→ synod listeners")
+                .doesNotContain("All is well");
     }
 
     @Test

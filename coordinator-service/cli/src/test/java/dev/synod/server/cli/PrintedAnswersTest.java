@@ -25,7 +25,8 @@ class PrintedAnswersTest {
     private final String ledger = """
             {"lock":"ledger","mode":"exclusive","fencingToken":1077,"holders":[{"lock":"ledger","hold":"a1",\
             "session":"billing-0@1042","mode":"exclusive","state":"held","fencingToken":1077,"grantedAt":"%s",\
-            "grantedPosition":1077}],"waiting":[{"hold":"b1","session":"web-1@988","mode":"exclusive","queuePosition":1}]}"""
+            "grantedPosition":1077}],\
+            "waiting":[{"hold":"b1","session":"web-1@988","mode":"exclusive","queuePosition":1}]}"""
             .formatted(Instant.now().minus(185, ChronoUnit.MINUTES));
 
     private static final String AT_A_SIDECAR = """
