@@ -170,7 +170,7 @@ public final class InstanceClient {
         return send(new Request(method, path, headers(token.newest()), json), within);
     }
 
-    /** @throws HttpReply.RefusedException if a proxy could take a path with this name for another one */
+    /** Refuses a name, as an instance would, if a proxy could take a path with it for another path. */
     public static void checkName(String name) {
         if (PathNames.canChangePath(name)) {
             throw HttpReply.invalid("a name " + PathNames.RULE).refusal();

@@ -1,5 +1,6 @@
 package dev.synod.server.cli.lease;
 
+import dev.synod.client.DaemonExecutor;
 import dev.synod.client.Elections;
 import dev.synod.client.Lease;
 import dev.synod.client.Locks;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -49,10 +49,7 @@ final class ProgramSession {
     private final Duration ttl;
     private final Semaphore news = new Semaphore(0);
     private final MachineTimers timers = new MachineTimers();
-
-    /** With virtual threads, each verb would take 0.3 s longer. */
-    private final Executor executor = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
-
+    private final Executor executor = new DaemonExecutor(timers);
     private final RestSynodClient rest;
     private final LastAnswers answers;
     private final SynodClient client;
