@@ -8,10 +8,10 @@ import java.util.Optional;
 import picocli.CommandLine;
 
 /** Stands in for the work that verbs get from the server. It accepts each snapshot, and creates no token. */
-final class FakeTools implements SnapshotTools, TokenTools {
+public final class FakeTools implements SnapshotTools, TokenTools {
 
     /** The parser for one verb, or for all if there is none with this name. */
-    static CommandLine line(String verb) {
+    public static CommandLine line(String verb) {
         return line(new FakeTools(), verb);
     }
 

@@ -54,8 +54,8 @@ class ManualTest {
                     "./synod events synod.locks --follow",
                     List.of(PROCESSES + "CommandLineIT.java", "start(\"events\", \"orders\", \"--follow\")")),
             entry(
-                    "./synod lead reports -- ./reports.sh",
-                    List.of(PROCESSES + "CommandLineIT.java", "start(\"lead\", \"reports\"")),
+                    "./synod lead reports --url 10.0.0.1:7171,10.0.0.2:7171,10.0.0.3:7171 -- ./reports.sh",
+                    List.of(PROCESSES + "WorkerFailoverIT.java", "start(\"lead\", urls")),
             entry("./synod locks --prefix billing.", List.of(PROCESSES + "CommandLineIT.java", "run(\"locks\"")),
             entry("./synod status", List.of(PROCESSES + "CommandLineIT.java", "\"status\"")),
             entry(
