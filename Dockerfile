@@ -16,21 +16,21 @@ FROM $JAVA AS coordinator-without-cache
 COPY --from=unpacked /unpacked/layers/dependencies/ /opt/synod/
 COPY --from=unpacked /unpacked/layers/application/ /opt/synod/
 COPY LICENSE docker/synod /opt/synod/
+COPY coordinator-service/server/launch/ /opt/synod/launch/
 RUN ln -s /opt/synod/synod /usr/local/bin/synod && install -d -o 10001 -g 10001 /var/lib/synod
 ENV SYNOD_NODE_DATADIR=/var/lib/synod
 USER 10001:10001
 WORKDIR /var/lib/synod
 
 FROM coordinator-without-cache AS trained
-COPY docker/train /tmp/
-RUN SYNOD_CLUSTER_ALONE=true sh /tmp/train /tmp/caches
+RUN sh /opt/synod/launch/train java /opt/synod/synod-server.jar /tmp/caches image || { cat /tmp/caches/*.log; exit 1; }
 
 FROM coordinator-without-cache AS coordinator
-COPY --from=trained /tmp/caches/ /opt/synod/
+COPY --from=trained /tmp/caches/*.aot /opt/synod/
 # A plain server in each pod would make each replica of an application the leader.
 ENV SYNOD_CLUSTER_ALONE=false
 VOLUME /var/lib/synod
 EXPOSE 7171 7172 7173
-HEALTHCHECK --interval=5s --timeout=20s --start-period=300s CMD ["synod", "health"]
+HEALTHCHECK --interval=15s --timeout=20s --start-period=300s CMD ["synod", "health"]
 ENTRYPOINT ["synod"]
 CMD ["server"]

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 /**
  * Reports whether the instance on this machine is ready. It may run every few seconds, so it needs neither the command
- * line's parser nor JSON. The image does the same without a JVM if it has Bash ({@code docker/synod}).
+ * line's parser nor JSON.
  */
 @Command(
         name = "health",

@@ -61,7 +61,6 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The beans of an instance, in the order of their dependencies. Component scans skip this class, because tests of the
@@ -325,11 +324,6 @@ class NodeBeans {
     @Bean
     StartupLogger opening(OpenedJournal opened, Node node) {
         return new StartupLogger(opened.plan(), node::status);
-    }
-
-    @Bean
-    WarmUp warmUp(JsonMapper mapper, Node node) {
-        return new WarmUp(mapper, () -> node.status().appliedThrough().number() - node.firstPositions().first());
     }
 
     /** Logs the error that stopped the node, and ends the process. */

@@ -3,7 +3,6 @@ package dev.synod.server.wiring;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -11,7 +10,6 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -81,14 +79,11 @@ public final class ServerLauncher {
         }
     }
 
-    /**
-     * Removes two post-processors that search all beans for annotations that none has: each takes a twentieth of the
-     * start.
-     */
+    /** Removes a bean that searches all beans for an annotation that none has: it takes a twentieth of the start. */
     private static void lookForNothing(ConfigurableListableBeanFactory beans) {
-        Stream.of(AnnotationConfigUtils.EVENT_LISTENER_PROCESSOR_BEAN_NAME, "jsonComponentModule")
-                .filter(beans::containsBeanDefinition)
-                .forEach(((BeanDefinitionRegistry) beans)::removeBeanDefinition);
+        if (beans.containsBeanDefinition("jsonComponentModule")) {
+            ((BeanDefinitionRegistry) beans).removeBeanDefinition("jsonComponentModule");
+        }
     }
 
     private void refuse(Throwable failure) {

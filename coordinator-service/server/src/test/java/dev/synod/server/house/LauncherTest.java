@@ -11,17 +11,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.util.FileSystemUtils;
 
 /** The launcher in a checkout where nothing is built, with a Maven and a Java that only say what they were asked. */
 @Timeout(60)
 class LauncherTest {
+
+    private static final String LAUNCH = "coordinator-service/server/launch";
 
     private static final String JAVA = """
             #!/bin/sh
@@ -44,6 +46,9 @@ class LauncherTest {
         var root = Repository.here().root();
         Files.copy(root.resolve("synod"), checkout.resolve("synod"));
         Files.copy(root.resolve("pom.xml"), checkout.resolve("pom.xml"));
+        for (var folder : List.of(LAUNCH, "launch")) { // of a checkout, and of a release or an image
+            FileSystemUtils.copyRecursively(root.resolve(LAUNCH), checkout.resolve(folder));
+        }
         tool("java", JAVA.formatted("25"));
     }
 
@@ -211,7 +216,7 @@ class LauncherTest {
         var jar = application.resolve("synod-server-0.1.0.jar");
         assertThat(application.resolve("options")).content().contains("-XX:AOTCache=" + application, "\"" + jar + "\"");
         assertThat(target).isDirectoryNotContaining("glob:**application.*");
-        assertThat(application.resolve("classes.aot"))
+        assertThat(application.resolve("voter.aot"))
                 .content()
                 .as("a cache that was made without the optimizing compiler halves the speed of a node")
                 .contains(" server ")
@@ -234,7 +239,7 @@ class LauncherTest {
     void keepsTheOldCachesIfTheTrainingIsInterrupted() throws IOException, InterruptedException {
         var options = preparedOptions();
 
-        var run = prepareWithTraining("kill $PPID");
+        var run = prepareWithTraining("kill $(ps -o ppid= -p $PPID)");
 
         assertThat(run.code()).isEqualTo(130);
         assertThat(options).exists();
@@ -264,7 +269,7 @@ class LauncherTest {
 
     /** A release: the launcher beside the extracted server, without sources. */
     @Test
-    void preparesTheFirstStartOfAReleaseInEachPlace() throws IOException, InterruptedException {
+    void aReleaseServesAtOnceAndIsPreparedForOnePlaceIfAsked() throws IOException, InterruptedException {
         Files.delete(checkout.resolve("pom.xml"));
         var server = Files.createDirectories(checkout.resolve("server"));
         var jar = Files.createFile(server.resolve("synod-server-0.1.0.jar"));
@@ -277,13 +282,17 @@ class LauncherTest {
                 esac
                 """);
 
-        assertThat(synod("status").said()).contains("preparing the first start").endsWith("/verbs status\n");
-        assertThat(synod("status").said().lines()).singleElement().asString().startsWith("java ");
-        assertThat(server).isDirectoryContaining("glob:**classes.aot");
+        assertThat(synod("server").said()).contains("./synod prepare").endsWith("-jar " + jar + " server\n");
+        assertThat(server).isDirectoryNotContaining("glob:**.aot");
+
+        assertThat(synod("prepare").code()).isZero();
+        assertThat(synod("status").said().lines()).singleElement().asString().endsWith("/verbs status");
+        assertThat(server).isDirectoryContaining("glob:**voter.aot");
         assertThat(checkout).isDirectoryNotContaining("glob:**server.*");
 
         var elsewhere = Files.writeString(server.resolve("options"), "-jar\n\"/elsewhere/server/synod.jar\"\n");
-        assertThat(synod("status").said()).contains("preparing the first start");
+        assertThat(synod("status").said()).endsWith("-jar " + jar + " status\n");
+        synod("prepare");
         assertThat(elsewhere).content().contains("\"" + jar + "\"").doesNotContain("/elsewhere");
     }
 
@@ -317,25 +326,26 @@ class LauncherTest {
     }
 
     @Test
-    void startsAServerWithTheSameOptionsAsTheImage() throws IOException {
-        var options = Pattern.compile("server(?:-\\*)?\\) flags='(-XX:\\+UseG1GC[^']*)'");
-        var root = Repository.here().root();
+    void leavesTheAddressOfTheCacheRandom() throws IOException, InterruptedException {
+        var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
+        preparedOptions();
+        assertThat(synod(jdk, "server").said()).contains("/options server").doesNotContain("ArchiveRelocationMode");
 
-        var launcher = options.matcher(Files.readString(root.resolve("synod")));
-        var image = options.matcher(Files.readString(root.resolve("docker/synod")));
-
-        assertThat(launcher.find() && image.find()).isTrue();
-        assertThat(launcher.group(1)).isEqualTo(image.group(1));
-        assertThat(tuning(root.resolve("docker/synod")))
-                .isNotEmpty()
-                .isEqualTo(tuning(root.resolve("synod")));
+        becomeTheImage();
+        Files.createFile(checkout.resolve("voter.aot"));
+        assertThat(synod("server").said()).contains("voter.aot", "+UseG1GC").doesNotContain("ArchiveRelocationMode");
     }
 
-    private static List<String> tuning(Path script) throws IOException {
-        return Files.readAllLines(script).stream()
-                .filter(line -> line.contains("profiled="))
-                .sorted()
-                .toList();
+    @Test
+    void theImagesHealthCheckDoesNotTakeTheOptionsOfItsNode() throws IOException, InterruptedException {
+        becomeTheImage();
+
+        assertThat(synod(Map.of("JAVA_OPTS", "-Xms2g"), "health").said()).endsWith(" health\n").doesNotContain("2g");
+    }
+
+    private void becomeTheImage() throws IOException {
+        var command = Files.readString(Repository.here().root().resolve("docker/synod"));
+        Files.writeString(checkout.resolve("synod"), command);
     }
 
     @Test
@@ -355,11 +365,11 @@ class LauncherTest {
         var jdk = Map.of("JAVA_HOME", jdkThatOnlyPrintsItsArguments());
         preparedOptions();
 
-        assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor", "-Ddev.synod.warm-up=true");
+        assertThat(synod(jdk, "server").said()).contains("-XX:Tier2ProfileDelayFactor");
         Files.writeString(tools.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
         assertThat(synod(jdk, "server").said())
                 .contains("started ")
-                .doesNotContain("Tier2ProfileDelayFactor", "warm-up");
+                .doesNotContain("Tier2ProfileDelayFactor");
     }
 
     @Test
@@ -427,8 +437,7 @@ class LauncherTest {
 
     @Test
     void theImagesCommandPassesThemOnToo() throws IOException, InterruptedException {
-        var command = Files.readString(Repository.here().root().resolve("docker/synod"));
-        Files.writeString(checkout.resolve("synod"), command);
+        becomeTheImage();
         tool("java", "#!/bin/sh\necho \"$role $flags\"\n");
 
         assertThat(synod(Map.of("role", "admin", "flags", "-x"), "lock").said()).isEqualTo("admin -x\n");
@@ -437,8 +446,7 @@ class LauncherTest {
     /** With 64 MB, eight readers of the archive ended it. */
     @Test
     void theImagesSmallVoterHasMoreHeapWithADatabase() throws IOException, InterruptedException {
-        var command = Files.readString(Repository.here().root().resolve("docker/synod"));
-        Files.writeString(checkout.resolve("synod"), command);
+        becomeTheImage();
         tool("java", "#!/bin/sh\necho \"$*\"\n");
         var small = Map.of("SYNOD_FOOTPRINT", "small");
 

@@ -1,7 +1,7 @@
 /**
  * Converts messages between nodes to protobuf and back. Invalid bytes never cause more than a dropped message.
  *
- * <p>Door: {@link PeerMessages}, {@link WireRoundTrip}. Imports: {@code node}, {@code paxos}, {@code
+ * <p>Door: {@link PeerMessages}. Imports: {@code node}, {@code paxos}, {@code
  * coordination.name}, protobuf.
  *
  * <p>Read first: {@code peer.proto}, {@link PeerMessages}.

@@ -41,7 +41,9 @@ final class PeerMessagesTest {
     void everyMessageComesBackAsItWentOut() {
         for (long seed = 1; seed <= 200; seed++) {
             for (PeerMessage message : new RandomMessages(seed).oneOfEach()) {
-                assertThat(content(WireRoundTrip.of(message))).as("seed %d", seed).isEqualTo(content(message));
+                var frame = Wire.Parcel.newBuilder().addMessages(PeerMessages.toWire(message)).build().toByteArray();
+                var back = PeerMessages.fromWire(WireReader.PARCELS.parse(frame).orElseThrow().getMessages(0));
+                assertThat(content(back)).as("seed %d", seed).isEqualTo(content(message));
             }
         }
     }
