@@ -1,8 +1,14 @@
 package dev.synod.house;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -44,6 +50,31 @@ class HouseRulesTest {
         var reason = "the loop calls the rooms, no room calls back";
         Imports.strangers("dev.synod.paxos..", "dev.synod.node..", reason).check(ENGINE);
         Imports.strangers("dev.synod.coordination..", "dev.synod.node..", reason).check(ENGINE);
+    }
+
+    @Test
+    void theNodesPackagesKnowOnlyThoseBelowThem() {
+        var layers = layeredArchitecture().consideringOnlyDependenciesInAnyPackage("dev.synod.node..")
+                .layer("turn").definedBy("dev.synod.node");
+        for (var name : List.of("port", "metrics", "consensus", "request", "snapshot", "observer", "membership")) {
+            layers = layers.layer(name).definedBy("dev.synod.node." + name);
+        }
+
+        layers.whereLayer("turn").mayNotBeAccessedByAnyLayer()
+                .whereLayer("membership").mayOnlyBeAccessedByLayers("turn")
+                .whereLayer("snapshot").mayOnlyBeAccessedByLayers("turn")
+                .whereLayer("observer").mayOnlyBeAccessedByLayers("turn", "membership")
+                .whereLayer("request").mayOnlyBeAccessedByLayers("turn", "membership", "snapshot")
+                .whereLayer("consensus").mayOnlyBeAccessedByLayers("turn", "membership", "snapshot", "observer")
+                .check(ENGINE.that(resideInAPackage("dev.synod.node..")));
+    }
+
+    @Test
+    void theServicesKnowOnlyThePortOfTheNode() {
+        noClasses().that().resideInAPackage("dev.synod.service..")
+                .should().dependOnClassesThat(
+                        resideInAPackage("dev.synod.node..").and(resideOutsideOfPackage("dev.synod.node.port")))
+                .check(ENGINE);
     }
 
     @Test

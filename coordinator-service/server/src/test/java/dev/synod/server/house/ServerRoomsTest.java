@@ -68,6 +68,17 @@ class ServerRoomsTest {
                 .check(MAIN);
     }
 
+    /** But for the wiring, which reads and writes the snapshot of a backup. */
+    @Test
+    void theServerKnowsNoInnerPackageOfTheNode() {
+        noClasses().that().resideOutsideOfPackage(SERVER + ".wiring")
+                .should().dependOnClassesThat().resideInAPackage("dev.synod.node.snapshot")
+                .check(MAIN);
+        noClasses().should().dependOnClassesThat().resideInAnyPackage(
+                        "..node.consensus", "..node.request", "..node.observer", "..node.membership")
+                .check(MAIN);
+    }
+
     @Test
     void theAdaptersDoNotKnowTheDoors() {
         noClasses().that().resideInAnyPackage(
