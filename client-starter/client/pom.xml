@@ -24,6 +24,11 @@
       <artifactId>synod-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Not httpclient5: Spring Boot would make that the application's own HTTP client. -->
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

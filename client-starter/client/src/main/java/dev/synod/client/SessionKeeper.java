@@ -350,21 +350,32 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 ended(kept);
             } else {
                 LOG.debug("a keep-alive failed: {}", lastFailure);
-                keepAliveAfter(kept, timers.nanos() + settings.ttl().toNanos() / 12);
+                keepAliveAfter(kept, sent + settings.ttl().toNanos() / 12);
             }
         } finally {
             isOver.set(true);
         }
     }
 
-    /** A short TTL can end before a keep-alive times out. That one goes on, since its node may only be slow. */
+    /**
+     * Sends further keep-alives beside one that takes long. That one goes on, since its node may only be slow. They
+     * follow closely: behind a load balancer, each may reach the node that hangs again.
+     */
     private void renewWhileUnanswered(ActiveSession kept, AtomicBoolean isOver) {
-        timers.after(settings.ttl().dividedBy(3), () -> {
+        timers.after(settings.ttl().dividedBy(12), () -> {
             if (!isOver.get() && kept.isAlive()) {
                 renewWhileUnanswered(kept, isOver);
-                executor.execute(() -> renewQuietly(kept));
+                if (isRenewalDue()) {
+                    executor.execute(() -> renewQuietly(kept));
+                }
             }
         });
+    }
+
+    private boolean isRenewalDue() {
+        synchronized (lock) {
+            return timers.nanos() - confirmed >= settings.ttl().toNanos() / 3;
+        }
     }
 
     private void renewQuietly(ActiveSession kept) {

@@ -1,8 +1,6 @@
 package dev.synod.api.http;
 
 import dev.synod.api.host.HostAddresses;
-import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +11,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -30,30 +29,56 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.MessageConstraintException;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.TruncatedChunkException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.io.ModalCloseable;
 
 /**
- * One HTTP/1.1 connection that stays open, for one request at a time. The JDK's HTTP client needs more processor time
- * for a request than an instance of Synod does, and longer to start than all the rest of a verb.
+ * One HTTP/1.1 connection that stays open, for one request at a time. Apache HttpCore writes and reads the messages.
+ * This class gives it a socket that heeds an interrupt and one time limit for the whole answer, which HttpCore's own
+ * requester lacks, and tells whether a request may have been sent.
  *
  * <p>Errors: {@link IOException} if no whole answer came in time, or the calling thread was interrupted. The next
  * request connects again.
  */
-public final class HttpConnection implements Closeable {
+public final class HttpConnection implements ModalCloseable {
 
     /** A body gets room for so many bytes before they have arrived. */
     private static final int SMALL = 8 << 10;
 
+    private static final int LARGEST = Integer.MAX_VALUE - 8;
+
+    /** A request of up to one buffer leaves in one packet. */
+    private static final Http1Config LIMITS =
+            Http1Config.custom().setBufferSize(SMALL).setChunkSizeHint(SMALL).setMaxLineLength(1 << 20).build();
+
+    private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
+
     private final URI url;
     private final Optional<SSLContext> trust;
     private final Duration toConnect;
-    private final byte[] buffer = new byte[8_192];
-    private final StringBuilder line = new StringBuilder();
+    private final AddressOrder order;
     private final Watchdog watchdog = new Watchdog(this::disconnect);
     private volatile Socket socket = new Socket();
     private volatile Optional<SocketChannel> channel = Optional.empty();
     private volatile boolean isOver;
-    private int next;
-    private int end;
+    private volatile Optional<InetAddress> peer = Optional.empty();
+    private volatile long answeredAt = System.nanoTime();
+    private DefaultBHttpClientConnection http = messages();
 
     /**
      * Connects at the first request.
@@ -63,7 +88,13 @@ public final class HttpConnection implements Closeable {
      * @param toConnect how long it may take to connect
      */
     public HttpConnection(URI url, Optional<SSLContext> trust, Duration toConnect) {
+        this(url, trust, toConnect, new AddressOrder());
+    }
+
+    /** @param order is shared by the connections to one host */
+    public HttpConnection(URI url, Optional<SSLContext> trust, Duration toConnect, AddressOrder order) {
         this.url = url;
+        this.order = order;
         this.trust = trust;
         this.toConnect = toConnect;
     }
@@ -149,19 +180,15 @@ public final class HttpConnection implements Closeable {
     /** As {@link #send(Request, Duration)}, and runs {@code connected} as soon as the connection is open. */
     public Answer send(Request request, Duration within, Runnable connected) throws IOException {
         long deadline = System.nanoTime() + within.toNanos();
-        byte[] message = message(request);
+        var message = message(request);
         boolean isWhole = false;
         try {
             connect(deadline);
             connected.run();
-            var answer = watchdog.run(deadline, () -> {
-                socket.getOutputStream().write(message);
-                return answer();
-            });
+            var answer = watchdog.run(deadline, () -> exchange(message));
+            answeredAt = System.nanoTime();
             isWhole = true;
             return answer;
-        } catch (IllegalArgumentException | IndexOutOfBoundsException notHttp) {
-            throw new IOException("something other than Synod answered");
         } finally {
             if (!isWhole) {
                 disconnect();
@@ -169,22 +196,75 @@ public final class HttpConnection implements Closeable {
         }
     }
 
-    private byte[] message(Request request) {
+    /** The address that it has connected to last, or has tried to. */
+    public Optional<InetAddress> peer() {
+        return peer;
+    }
+
+    /** When its last answer came, as {@link System#nanoTime}. */
+    public long answeredAt() {
+        return answeredAt;
+    }
+
+    /** Without an encoder, HttpCore writes a question mark for most characters, and two keys could become one. */
+    private static DefaultBHttpClientConnection messages() {
+        var encoder = StandardCharsets.UTF_8.newEncoder().onMalformedInput(CodingErrorAction.REPLACE);
+        return new DefaultBHttpClientConnection(LIMITS, null, encoder);
+    }
+
+    private ClassicHttpRequest message(Request request) {
+        var message = new BasicClassicHttpRequest(request.method(), null, null, request.path());
+        message.addHeader(HttpHeaders.HOST, url.getRawAuthority());
+        request.headers().forEach(message::addHeader);
         byte[] body = request.json().getBytes(StandardCharsets.UTF_8);
-        var header = new StringBuilder(256)
-                .append(request.method()).append(' ').append(request.path()).append(" HTTP/1.1\r\nHost: ")
-                .append(url.getRawAuthority()).append("\r\n");
-        request.headers().forEach((name, value) -> header.append(name).append(": ").append(value).append("\r\n"));
         if (body.length > 0) {
-            header.append("Content-Type: application/json\r\n");
+            message.addHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+            message.setEntity(new ByteArrayEntity(body, null));
         }
         if (body.length > 0 || !request.method().equals("GET")) {
-            header.append("Content-Length: ").append(body.length).append("\r\n");
+            message.addHeader(HttpHeaders.CONTENT_LENGTH, body.length);
         }
-        var message = new ByteArrayOutputStream(header.length() + 2 + body.length);
-        message.writeBytes(header.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-        message.writeBytes(body);
-        return message.toByteArray();
+        return message;
+    }
+
+    /** Drops HttpCore's failures: they quote the answer, in which a wrong server may send back the token. */
+    private Answer exchange(ClassicHttpRequest message) throws IOException {
+        var context = HttpCoreContext.create();
+        try {
+            var response = EXECUTOR.execute(message, http, context);
+            var headers = new HashMap<String, String>();
+            for (var header : response.getHeaders()) {
+                headers.put(header.getName().toLowerCase(Locale.ROOT), header.getValue());
+            }
+            var entity = response.getEntity();
+            var answer = new Answer(response.getCode(), headers, entity == null ? new byte[0] : body(entity));
+            if (!EXECUTOR.keepAlive(message, response, http, context)) {
+                disconnect();
+            }
+            return answer;
+        } catch (NoHttpResponseException | ConnectionClosedException | TruncatedChunkException lost) {
+            throw new EOFException("the connection was lost");
+        } catch (HttpException | MalformedChunkCodingException | MessageConstraintException notHttp) {
+            throw new IOException("something other than Synod answered");
+        }
+    }
+
+    /** The array grows in few steps, since a backup is large. But it does grow, since the length may be a lie. */
+    private static byte[] body(HttpEntity entity) throws IOException {
+        var content = entity.getContent();
+        long length = entity.getContentLength();
+        if (length < 0) {
+            return content.readAllBytes();
+        }
+        var bytes = new byte[0];
+        while (bytes.length < length) {
+            int got = bytes.length;
+            bytes = Arrays.copyOf(bytes, (int) Math.min(length, Math.max(SMALL, Math.min(100L * got, LARGEST))));
+            if (content.readNBytes(bytes, got, bytes.length - got) == 0) {
+                throw new IOException("the answer is too large");
+            }
+        }
+        return bytes;
     }
 
     /** Connects, unless the connection of the last request is still open. */
@@ -205,7 +285,7 @@ public final class HttpConnection implements Closeable {
      * the server carried it out.
      */
     private boolean isOpen() {
-        if (channel.isEmpty() || socket.isClosed() || next != end) {
+        if (channel.isEmpty() || socket.isClosed()) {
             return false;
         }
         try {
@@ -223,11 +303,13 @@ public final class HttpConnection implements Closeable {
         long by = Math.min(deadline, System.nanoTime() + toConnect.toNanos());
         boolean isSecure = url.getScheme().equalsIgnoreCase("https");
         int port = url.getPort() >= 0 ? url.getPort() : isSecure ? 443 : 80;
-        connectToAny(addresses(millisUntil(by)), port, by);
+        connectToAny(order.sorted(addresses(millisUntil(by))), port, by);
         socket.setTcpNoDelay(true);
         if (isSecure) {
             socket = watchdog.run(by, () -> secure(port));
         }
+        http = messages();
+        http.bind(socket);
     }
 
     /** Tries the addresses in order. Each leaves half of the time to the others. Throws the first one's failure. */
@@ -236,7 +318,7 @@ public final class HttpConnection implements Closeable {
         var opened = SocketChannel.open(); // only the sockets of channels heed an interrupt
         channel = Optional.of(opened);
         socket = opened.socket();
-        next = end;
+        peer = Optional.of(addresses.get(0));
         if (isOver) {
             throw new EOFException("closed");
         }
@@ -244,6 +326,7 @@ public final class HttpConnection implements Closeable {
         try {
             socket.connect(new InetSocketAddress(addresses.get(0), port), others.isEmpty() ? millis : millis / 2 + 1);
         } catch (IOException failed) {
+            order.avoid(addresses.get(0));
             if (others.isEmpty()) {
                 throw failed;
             }
@@ -312,102 +395,16 @@ public final class HttpConnection implements Closeable {
         return (int) Math.max(1, Math.min(left / 1_000_000, Integer.MAX_VALUE));
     }
 
-    private Answer answer() throws IOException {
-        int status;
-        var fields = new HashMap<String, String>();
-        do {
-            status = Integer.parseInt(line(), 9, 12, 10);
-            fields.clear();
-            for (var header = line(); !header.isEmpty(); header = line()) {
-                int colon = header.indexOf(':');
-                fields.put(header.substring(0, colon).toLowerCase(Locale.ROOT), header.substring(colon + 1).strip());
-            }
-        } while (status < 200); // the answer follows
-        byte[] body;
-        if (fields.containsKey("transfer-encoding")) {
-            body = readChunks();
-        } else if (fields.containsKey("content-length")) {
-            body = readBytes(Integer.parseInt(fields.getOrDefault("content-length", "0")));
-        } else { // Synod always says how long a body is, but a proxy need not
-            body = status == 204 || status == 304 ? new byte[0] : readRest();
-        }
-        if (fields.getOrDefault("connection", "").endsWith("close")) {
-            disconnect();
-        }
-        return new Answer(status, fields, body);
-    }
-
-    private byte[] readChunks() throws IOException {
-        var body = new ByteArrayOutputStream();
-        int size;
-        do {
-            size = Integer.parseInt(line().split(";", 2)[0].strip(), 16);
-            body.writeBytes(readBytes(size));
-            line(); // ends the chunk; the last one has no trailers, since the request allowed none
-        } while (size > 0);
-        return body.toByteArray();
-    }
-
-    private byte[] readRest() throws IOException {
-        var body = new ByteArrayOutputStream();
-        while (hasMore()) {
-            body.writeBytes(readBytes(end - next));
-        }
-        disconnect();
-        return body.toByteArray();
-    }
-
-    /** The array grows in few steps, since a backup is large. But it does grow, since the size may be a lie. */
-    private byte[] readBytes(int size) throws IOException {
-        var bytes = new byte[Math.max(0, Math.min(size, SMALL))];
-        for (int got = 0; got < size; ) {
-            fill();
-            if (got == bytes.length) {
-                bytes = Arrays.copyOf(bytes, (int) Math.min(size, 100L * got));
-            }
-            int part = Math.min(bytes.length - got, end - next);
-            System.arraycopy(buffer, next, bytes, got, part);
-            next += part;
-            got += part;
-        }
-        return bytes;
-    }
-
-    private String line() throws IOException {
-        line.setLength(0);
-        do {
-            fill();
-            int from = next;
-            while (next < end && buffer[next] != '\n') {
-                next++;
-            }
-            line.append(new String(buffer, from, next - from, StandardCharsets.ISO_8859_1));
-        } while (next == end);
-        next++;
-        return line.toString().stripTrailing();
-    }
-
-    private void fill() throws IOException {
-        if (!hasMore()) {
-            throw new EOFException("the connection was lost");
-        }
-    }
-
-    /** Waits for more bytes if all are read. Returns false if the server has closed the connection. */
-    private boolean hasMore() throws IOException {
-        if (next == end) {
-            next = 0;
-            end = 0;
-            end = Math.max(0, socket.getInputStream().read(buffer));
-        }
-        return next < end;
-    }
-
     /** Closes the connection for good. Any thread may call this, to end a request that waits. */
     @Override
     public void close() {
         isOver = true;
         disconnect();
+    }
+
+    @Override
+    public void close(CloseMode mode) {
+        close();
     }
 
     /** Closes the channel, not the socket: with TLS, that could wait for a thread that writes. */

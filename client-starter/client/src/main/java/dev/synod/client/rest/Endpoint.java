@@ -6,18 +6,22 @@ import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
 import dev.synod.api.http.HttpConnection.Request;
 import dev.synod.client.SynodException;
+import dev.synod.client.rest.Connections.Taken;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -38,25 +42,28 @@ final class Endpoint {
 
     private final URI address;
     private final String base;
-    private final ConnectionPool connections;
+    private final Connections connections;
     private final Supplier<Optional<BearerToken>> token;
     private final TraceHeader trace;
     private final CircuitBreaker breaker;
     private final HandshakeLimit handshakes = new HandshakeLimit();
 
     /** The connections of the requests that wait for an answer, except keep-alives. */
-    private final Set<HttpConnection> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<Taken> waiting = ConcurrentHashMap.newKeySet();
 
     /** The same of keep-alives, which nobody ends early. */
-    private final Set<HttpConnection> keepingAlive = ConcurrentHashMap.newKeySet();
+    private final Set<Taken> keepingAlive = ConcurrentHashMap.newKeySet();
 
     /** Whether a short request has timed out since the last answer, or that answer was {@code not-serving}. */
     private volatile boolean isStalled;
 
-    Endpoint(URI address, ConnectionPool connections, RestSettings settings) {
+    /** The addresses of the host at which that has happened since their last answer. */
+    private final Set<InetAddress> stalledPeers = ConcurrentHashMap.newKeySet();
+
+    Endpoint(URI address, RestSettings settings) {
         this.address = address;
         base = address.getRawPath().replaceAll("/+$", "");
-        this.connections = connections;
+        connections = new Connections(address, settings);
         token = settings.access().token();
         trace = settings.trace();
         breaker = CircuitBreaker.of(address.toString(), SILENCE);
@@ -69,7 +76,7 @@ final class Endpoint {
      * @throws SynodException.UnknownOutcome if it may have been sent and no answer came
      */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
-        if (!"https".equalsIgnoreCase(address.getScheme()) || request.isKeepAlive() || connections.hasIdle(address)) {
+        if (!"https".equalsIgnoreCase(address.getScheme()) || request.isKeepAlive() || connections.hasIdle()) {
             return send(request, context, () -> {});
         }
         var turn = handshakes.await(request.timeout());
@@ -107,6 +114,14 @@ final class Endpoint {
         return breaker.getState();
     }
 
+    void closeUnused() {
+        connections.closeUnused();
+    }
+
+    void closeIdle() {
+        connections.closeIdle();
+    }
+
     void refreshAddresses() {
         HostAddresses.OF_THIS_PROCESS.refresh(String.valueOf(address.getHost()));
     }
@@ -125,10 +140,14 @@ final class Endpoint {
      */
     void endWaitsIfStalled() {
         if (isStalled) {
-            for (var connection : List.copyOf(waiting)) {
-                if (waiting.remove(connection)) {
-                    connection.close();
-                }
+            endWaits(any -> true);
+        }
+    }
+
+    private void endWaits(Predicate<HttpConnection> which) {
+        for (var taken : List.copyOf(waiting)) {
+            if (which.test(taken.connection()) && waiting.remove(taken)) {
+                taken.connection().close();
             }
         }
     }
@@ -155,34 +174,25 @@ final class Endpoint {
         try {
             return exchange(request, context, connected);
         } catch (NotConnectedException failed) {
-            noteTimeout(failed.reason(), request);
             throw new SynodException.Unavailable(
                     "cannot connect to " + address + tlsReason(failed.reason()), failed.reason());
         } catch (SSLHandshakeException alert) { // with TLS 1.3, it comes in place of the first answer
             throw new SynodException.UnknownOutcome(address + " has probably refused this application's certificate."
                     + " Check that synod.client.ssl-bundle has one that is valid, from an authority that Synod trusts");
         } catch (IOException failed) {
-            noteTimeout(failed, request);
             if (Thread.currentThread().isInterrupted()) {
                 throw new SynodException.UnknownOutcome("interrupted while waiting for the answer of " + address);
             }
             // Without the cause: it may quote the answer, and a proxy or a wrong server may send back the token.
             throw new SynodException.UnknownOutcome(address + " did not answer in time, or closed the connection ("
                     + failed.getClass().getSimpleName() + ")");
+        } catch (SynodException interrupted) {
+            throw interrupted;
         } catch (RuntimeException quoting) {
             // An error in this process. The message may contain a header, such as the token.
             var failed = new IllegalStateException("the HTTP client failed: " + quoting.getClass().getName());
             failed.setStackTrace(quoting.getStackTrace());
             throw failed;
-        }
-    }
-
-    private void noteTimeout(IOException failure, ApiRequest request) {
-        if (failure instanceof SocketTimeoutException) {
-            connections.timedOut(address, request.answerTimeout());
-            if (!request.mayWait()) {
-                isStalled = true;
-            }
         }
     }
 
@@ -197,26 +207,56 @@ final class Endpoint {
 
     private HttpAnswer exchange(ApiRequest request, Optional<String> context, Runnable connected) throws IOException {
         var message = request(request, context);
-        var pooled = connections.take(address);
+        if (request.isKeepAlive()) { // a further one is sent because the node of the others may hang
+            keepingAlive.stream().sorted(Comparator.comparingLong(Taken::since)).forEach(connections::leave);
+        }
+        var taken = connections.take();
         var unanswered = request.isKeepAlive() ? keepingAlive : waiting;
-        unanswered.add(pooled.connection());
-        boolean isWhole = false;
+        unanswered.add(taken);
+        boolean isReusable = false;
         try {
-            var answer = pooled.connection().send(message, request.answerTimeout(), connected);
-            isWhole = true;
-            return new HttpAnswer(
-                    answer.status(),
-                    answer.text(),
-                    HttpAnswer.parsePosition(answer.header("synod-position")),
-                    answer.header("synod-first-position"),
-                    answer.header("synod-context"),
-                    answer.header("retry-after"));
+            var received = taken.connection().send(message, request.answerTimeout(), connected);
+            var answer = new HttpAnswer(
+                    received.status(),
+                    received.text(),
+                    HttpAnswer.parsePosition(received.header("synod-position")),
+                    received.header("synod-first-position"),
+                    received.header("synod-context"),
+                    received.header("retry-after"));
+            noteAnswer(answer, taken);
+            isReusable = !answer.isUnavailable();
+            return answer;
+        } catch (IOException failed) {
+            noteFailure(failed instanceof NotConnectedException unsent ? unsent.reason() : failed, request, taken);
+            throw failed;
         } finally {
-            boolean isOpen = unanswered.remove(pooled.connection());
-            if (isWhole && isOpen) {
-                connections.giveBack(pooled);
-            } else {
-                pooled.connection().close();
+            boolean isOpen = unanswered.remove(taken);
+            connections.giveBack(taken, isReusable && isOpen);
+        }
+    }
+
+    private void noteAnswer(HttpAnswer answer, Taken taken) {
+        if (answer.isOverloaded()) { // to replace all connections would add to its load
+            connections.avoid(taken);
+        } else if (answer.isUnavailable()) {
+            connections.leave(taken);
+        }
+        if (answer.isNotServing()) {
+            taken.connection().peer().ifPresent(stalledPeers::add);
+        } else if (answer.isSuccess() && !stalledPeers.isEmpty()) {
+            // If another address has answered in place of a stalled one, the requests that wait there follow.
+            taken.connection().peer().ifPresent(stalledPeers::remove);
+            endWaits(connection -> connection.peer().filter(stalledPeers::contains).isPresent());
+            stalledPeers.clear();
+        }
+    }
+
+    private void noteFailure(IOException failure, ApiRequest request, Taken taken) {
+        if (failure instanceof SocketTimeoutException) {
+            connections.leave(taken);
+            if (!request.mayWait()) {
+                isStalled = true;
+                taken.connection().peer().ifPresent(stalledPeers::add);
             }
         }
     }

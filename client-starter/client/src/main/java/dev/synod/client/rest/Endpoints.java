@@ -33,6 +33,7 @@ final class Endpoints {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestSynodClient.class);
     private static final long NANOS_BETWEEN_WARNINGS = Duration.ofMinutes(1).toNanos();
+    private static final long NANOS_BETWEEN_SWEEPS = Duration.ofSeconds(5).toNanos();
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     private static final Backoff PAUSES = new Backoff(SHORTEST_PAUSE, LONGEST_PAUSE);
@@ -46,7 +47,6 @@ final class Endpoints {
                     .intervalBiFunction((attempt, result) -> pause(attempt, result.getLeft()))
                     .build());
 
-    private final ConnectionPool connections;
     private final List<Endpoint> endpoints;
     private final Json json;
     private final Supplier<RequestWindow> newWindow;
@@ -58,13 +58,13 @@ final class Endpoints {
     private volatile Consumer<FirstPositions> positions = firsts -> {};
     private volatile FirstPositions lastHeard = FirstPositions.ONE;
     private volatile int preferred;
+    private volatile long nextSweep = System.nanoTime();
 
     private record Kind(String path, boolean mayWait) {}
 
     Endpoints(RestSettings settings, Json json, Supplier<RequestWindow> newWindow) {
-        connections = new ConnectionPool(settings);
         endpoints = settings.endpoints().stream()
-                .map(address -> new Endpoint(address, connections, settings))
+                .map(address -> new Endpoint(address, settings))
                 .toList();
         this.json = json;
         this.newWindow = newWindow;
@@ -72,7 +72,7 @@ final class Endpoints {
 
     /** Closes all idle connections. */
     void close() {
-        connections.close();
+        endpoints.forEach(Endpoint::closeIdle);
     }
 
     Map<URI, CircuitBreaker.State> breakerStates() {
@@ -104,7 +104,16 @@ final class Endpoints {
         if (request.isKeepAlive()) { // they come regularly, and must not depend on the name service in a failover
             endpoints.forEach(Endpoint::refreshAddresses);
         }
+        closeUnusedConnections();
         return CausalContextHolder.telling(() -> settled(new Rounds(request, again, context())));
+    }
+
+    private void closeUnusedConnections() {
+        long now = System.nanoTime();
+        if (now - nextSweep >= 0) {
+            nextSweep = now + NANOS_BETWEEN_SWEEPS;
+            endpoints.forEach(Endpoint::closeUnused);
+        }
     }
 
     private HttpAnswer settled(Rounds round) {

@@ -30,6 +30,15 @@ record HttpAnswer(
         return status == ProblemType.NOT_SERVING.status() && body.contains(ProblemType.NOT_SERVING.urn());
     }
 
+    /** Whether the node, or a proxy before it, cannot serve the request although another node may. */
+    boolean isUnavailable() {
+        return status >= 502 && status <= 504;
+    }
+
+    boolean isOverloaded() {
+        return status == ProblemType.OVERLOADED.status() && body.contains(ProblemType.OVERLOADED.urn());
+    }
+
     /** Empty if the header is missing or is not a number. */
     static OptionalLong parsePosition(Optional<String> header) {
         try {

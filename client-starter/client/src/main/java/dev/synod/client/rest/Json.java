@@ -3,8 +3,6 @@ package dev.synod.client.rest;
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.synod.api.Hold;
-import dev.synod.api.HoldRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.client.SynodException;
@@ -12,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
@@ -35,22 +32,12 @@ final class Json {
             .build();
 
     String text(Object value) {
-        return value instanceof HoldRequest request
-                ? HoldJson.text(request, mapper::writeValueAsString)
-                : mapper.writeValueAsString(value);
-    }
-
-    Hold hold(HttpAnswer answer) {
-        try (var in = mapper.tokenStreamFactory().createParser(ObjectReadContext.empty(), answer.body())) {
-            return HoldJson.read(in);
-        } catch (RuntimeException quoting) {
-            throw invalid(Hold.class);
-        }
+        return mapper.writeValueAsString(value);
     }
 
     <T> T read(HttpAnswer answer, Class<T> type) {
         try {
-            return mapper.readValue(answer.body(), type);
+            return Optional.ofNullable(mapper.readValue(answer.body(), type)).orElseThrow(() -> invalid(type));
         } catch (JacksonException quoting) {
             throw invalid(type);
         }

@@ -137,7 +137,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         var answer = endpoints.settle(
                 putRequest(path, request, wait(request.waitAtMost()), lock, hold),
                 left -> putRequest(path, request.withWait(left), left, lock, hold));
-        return json.hold(answer);
+        return json.read(answer, Hold.class);
     }
 
     @Override

@@ -181,6 +181,14 @@ class HttpConnectionTest {
                 .hasMessageNotContaining("secret");
     }
 
+    /** Two idempotency keys that differ must arrive as two. */
+    @Test
+    void aHeaderIsWrittenInUtf8() throws IOException {
+        send("HTTP/1.1 204 \r\n\r\n", new Request("GET", "/", Map.of("Idempotency-Key", "\u65e5"), ""));
+
+        assertThat(requests.remove()).contains("Idempotency-Key: \u00e6\u0097\u00a5\r\n");
+    }
+
     /** Else nobody could say whether the server carried it out. */
     @Test
     void aRequestIsNotSentOnAConnectionThatTheServerHasClosed() throws Exception {

@@ -127,7 +127,7 @@ class HandshakeLimitTest {
         var address = URI.create("https://127.0.0.1:" + server.getLocalPort());
         var access = new ClientCredentials(Optional::empty, () -> tls);
         var settings = new RestSettings(List.of(address), LONG, LONG, LONG, LONG, access, TraceHeader.NONE);
-        return new Endpoint(address, new ConnectionPool(settings), settings);
+        return new Endpoint(address, settings);
     }
 
     private static HttpAnswer send(Endpoint endpoint, String path, Duration timeout) {
