@@ -65,6 +65,29 @@ class OperatingIT {
             scraped = instance.get(page).body();
             instance.kill();
         }
+        scraped += scrapeWithACursor(directory);
+    }
+
+    /** The node above has no majority, so it cannot have a cursor. */
+    private static String scrapeWithACursor(Path directory) {
+        int port = Ports.free();
+        var settings = List.of("--server.port=" + port, "--synod.node.data-dir=" + directory.resolve("alone"));
+        try (var instance = new InstanceProcess(directory.resolve("alone.log"), port, settings).start()) {
+            leaveAnEventUnread(instance.awaitReady(ClusterOfProcesses.START));
+            var page = "/actuator/prometheus";
+            Await.until("shows it", ClusterOfProcesses.START, () -> instance.get(page).body().contains("billing"));
+            var meters = instance.get(page).body();
+            instance.kill();
+            return meters;
+        }
+    }
+
+    /** Only a cursor that is behind has meters. */
+    static void leaveAnEventUnread(InstanceProcess node) {
+        var session = node.post("/v1/sessions", "{\"process\":\"shop\",\"ttl\":\"10m\"}").text("id");
+        assertThat(node.put("/v1/topics/orders/consumers/billing", "{\"sequence\":0}").status()).isEqualTo(200);
+        var event = "{\"session\":\"" + session + "\",\"type\":\"placed\"}";
+        assertThat(node.post("/v1/topics/orders/events", event).status()).isEqualTo(201);
     }
 
     /** Settings of an instance with an archive and a certificate, which have meters too. */

@@ -21,7 +21,7 @@ const PAUSE = 20;
  * @param {Object<string, string>} [list.orders] what the API's parameter `sort` takes, with words for it
  * @param {string} [list.prefixOf] set if the API has no `search`: the kind of name whose beginning it takes instead
  * @param {Array<{title: string, cell: function, number?: boolean}>} list.columns
- * @param {function(object): string} list.name
+ * @param {function(any): string} list.name
  * @param {string} list.nothing what an empty list means
  * @returns {function()} ends it
  */
