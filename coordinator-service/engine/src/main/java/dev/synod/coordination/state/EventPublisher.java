@@ -154,7 +154,8 @@ final class EventPublisher {
         }
         var answered = Answered.of(published, print);
         sources.remember(
-                key, new Sources.Batch(id.number(), answered, published.getLast().stamp().lamport(), transition.at()));
+                new Sources.Key(answered.topic(), id.source()), // with the topic's own copy of its name
+                new Sources.Batch(id.number(), answered, published.getLast().stamp().lamport(), transition.at()));
         return new Outcome.BatchStored(answered.first(), answered.last(), false);
     }
 
