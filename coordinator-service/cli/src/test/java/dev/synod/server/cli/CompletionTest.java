@@ -32,7 +32,7 @@ class CompletionTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            members TAB                  | add remove settle
+            members TAB                  | add remove settle check
             locks --url x break y --rTAB | --reason
             elections transfer --rTAB    | --reason
             why TAB                      | lock election job

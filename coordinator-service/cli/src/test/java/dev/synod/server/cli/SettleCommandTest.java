@@ -161,13 +161,45 @@ class SettleCommandTest {
         assertThat(instance.requests()).allMatch(request -> request.startsWith("GET"));
     }
 
+    /** A job that runs before the new nodes do must not wait for them. */
+    @Test
+    void ifSurplusAddsNobodyButRemoves() {
+        var growing = instance.run("members", "settle", "--if-surplus", "a:7172", "b:7172", "c:7172", "d:7172");
+        assertThat(growing.exitCode()).as(growing.said()).isZero();
+        assertThat(instance.requests()).containsOnly("GET /v1/cluster/members");
+
+        instance.answers("GET /v1/cluster", "{\"self\":1}");
+        instance.run("members", "settle", "--if-surplus", "--within=0s", "a:7172", "b:7172");
+        assertThat(instance.requests()).last().isEqualTo("DELETE /v1/cluster/members/3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            following   | --only a:7172 b:7172 c:7172 |  0 | presiding
+            unreachable | a:7172 b:7172               |  0 | presiding
+            unreachable | a:7172 b:7172 c:7172        | 77 | c:7172 does not vote (unreachable)
+            catching-up | a:7172 b:7172 c:7172        | 77 | c:7172 does not vote (catching-up)
+            joining     | c:7172                      | 77 | c:7172 does not vote
+            following   | --only a:7172 b:7172        | 77 | c:7172 is a member too
+            following   | a:7172 d:7172               | 77 | d:7172 is not a member
+            """)
+    void checkSaysWhoDoesNotVoteAndChangesNothing(String third, String named, int exitCode, String said) {
+        hasMembers("following", third);
+
+        var run = instance.run(("members check --within=0s " + named).split(" "));
+
+        assertThat(run.said()).contains(said);
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+        assertThat(instance.requests()).containsOnly("GET /v1/cluster/members");
+    }
+
     private void hasMembers(String second, String third) {
         UnaryOperator<String> fields = state -> state.equals("joining")
                 ? "\"role\":\"observer\",\"state\":\"catching-up\""
                 : "\"role\":\"voter\",\"state\":\"" + state + "\"";
         instance.answers("GET /v1/cluster/members", """
                 {"members":[{"id":1,"address":"a:7172","role":"voter","state":"presiding"},
-                {"id":2,"address":"b:7172",%s},{"id":3,"address":"c:7172",%s}]}"""
+                {"id":2,"address":"b:7172",%s},{"id":3,"address":"c:7172",%s}],"changes":[]}"""
                 .formatted(fields.apply(second), fields.apply(third)));
     }
 

@@ -88,13 +88,43 @@ class BackupTest {
         assertThat(file()).hasBinaryContent(snapshotThrough(2));
     }
 
+    @Test
+    void datedBackupsDeleteOnlyTheOldestOfTheirOwnCluster() throws IOException {
+        Files.write(directory.resolve("synod-20010101T000000Z.snapshot"), snapshotThrough(1, new DiskId(8)));
+        Files.write(directory.resolve("synod-20020101T000000Z.snapshot"), snapshotThrough(2));
+        Files.write(directory.resolve("synod-20030101T000000Z.snapshot"), snapshotThrough(900));
+        Files.write(directory.resolve("synod-20040101T000000Z.snapshot"), snapshotThrough(4));
+        Files.write(file(), snapshotThrough(3));
+
+        var run = backUp(500, "snapshot", "--dated", "--keep=2", directory.toString());
+
+        assertThat(run.exitCode()).as(run.said()).isZero();
+        assertThat(Path.of(run.said().substring(0, run.said().indexOf(": ")))).hasBinaryContent(snapshotThrough(500));
+        assertThat(directory.toFile().list()).hasSize(5).doesNotContain("synod-20020101T000000Z.snapshot");
+    }
+
+    @Test
+    void aDatedBackupThatFailsDeletesNothing() throws IOException {
+        var old = Files.write(directory.resolve("synod-20020101T000000Z.snapshot"), snapshotThrough(2));
+
+        assertThat(backUp(0, "snapshot", "--dated", "--keep=1", directory.toString()).exitCode()).isOne();
+        assertThat(backUp(5, "snapshot", "--dated", "--keep=0", directory.toString()).said()).contains("1 or more");
+        assertThat(backUp(5, "snapshot", "--keep=1", old.toString()).said()).contains("needs --dated");
+        assertThat(backUp(5, "snapshot", "--dated", old.toString()).said()).contains("is not a directory");
+        assertThat(old).hasBinaryContent(snapshotThrough(2));
+    }
+
     private Path file() {
         return directory.resolve("backup");
     }
 
     private FakeInstance.Run backUp(long slot) {
+        return backUp(slot, "snapshot", file().toString());
+    }
+
+    private static FakeInstance.Run backUp(long slot, String... arguments) {
         try (var instance = new FakeInstance(new SnapshotRestore())) {
-            return instance.serves("/v1/cluster/snapshot", snapshotThrough(slot)).run("snapshot", file().toString());
+            return instance.serves("/v1/cluster/snapshot", snapshotThrough(slot)).run(arguments);
         }
     }
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "Start a new node first, with the present members and its own address. After add, it catches up and "
                     + "then votes. The cluster makes one change at a time."
         },
-        synopsisSubcommandLabel = "[add | remove | settle]",
+        synopsisSubcommandLabel = "[add | remove | settle | check]",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:done, or in progress",
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  synod members remove 2",
             "  synod members settle 10.0.0.1:7172 10.0.0.3:7172 10.0.0.4:7172"
         },
-        subcommands = {MembersCommand.Add.class, MembersCommand.Remove.class, SettleCommand.class})
+        subcommands = {MembersCommand.Add.class, MembersCommand.Remove.class, SettleCommand.class, CheckCommand.class})
 public final class MembersCommand extends PrintingCommand {
 
     private static final String PATH = "/v1/cluster/members";

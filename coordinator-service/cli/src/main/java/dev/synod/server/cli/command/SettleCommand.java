@@ -2,21 +2,15 @@ package dev.synod.server.cli.command;
 
 import dev.synod.server.cli.http.HttpReply;
 import dev.synod.server.cli.http.InstanceClient;
-import dev.synod.server.cli.process.ExitCode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** Makes the given nodes the members of the cluster, and returns when that is done. */
@@ -33,25 +27,10 @@ import tools.jackson.databind.JsonNode;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:these nodes are the members", "77:not settled; the message says why"})
-final class SettleCommand extends InstanceCommand {
+final class SettleCommand extends MembersGoalCommand {
 
-    private static final String MEMBERS = "/v1/cluster/members";
-    private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.-]+):[0-9]{1,5}");
-    private static final Duration WITHIN = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofMillis(250);
-
-    /** The pause grows while nothing changes, since the cluster publishes an event for each request that it refuses. */
-    private static final int MOST_PAUSES = 12;
-
-    @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "synod.peer.advertised of each node")
-    private List<String> addresses = List.of();
-
-    @Option(
-            names = "--within",
-            paramLabel = "DURATION",
-            defaultValue = "5m",
-            description = "time limit (default ${DEFAULT-VALUE})")
-    private Duration within = Duration.ZERO;
+    @Option(names = "--if-surplus", description = "changes nothing unless a member must be removed")
+    private boolean ifSurplus;
 
     /** The order of removals. The cluster refuses to remove a member before one that adds less to a quorum. */
     private enum Turn {
@@ -73,76 +52,13 @@ final class SettleCommand extends InstanceCommand {
         }
     }
 
-    /** The result of one look at the members. */
-    private sealed interface Step {
-
-        record Settled(HttpReply members) implements Step {}
-
-        /** The node that is asked is removed. It may end, or learn of further changes late. */
-        record Left(boolean wasLastChange) implements Step {}
-
-        record Unsettled(String why) implements Step {}
-    }
-
     @Override
-    public Integer call() {
-        for (var address : addresses) {
-            if (!ADDRESS.matcher(address).matches()) {
-                throw new ParameterException(
-                        spec().commandLine(), "'" + address + "' is not an address. Write for example synod-0:7172");
-            }
-        }
-        long start = System.nanoTime();
-        String told = "";
-        int pauses = 0;
-        while (true) {
-            switch (step()) {
-                case Step.Settled(var members) -> {
-                    return MembersCommand.show(members, out());
-                }
-                case Step.Left(var wasLastChange) -> {
-                    return left(wasLastChange);
-                }
-                case Step.Unsettled(var why) -> {
-                    if (!why.equals(told)) {
-                        err().println("synod: " + why);
-                        pauses = 0;
-                    }
-                    pauses = Math.min(pauses + 1, MOST_PAUSES);
-                    told = why;
-                }
-            }
-            if (System.nanoTime() - start > within.toNanos()) {
-                err().println("synod: not settled within " + within.toSeconds() + "s");
-                return ExitCode.REFUSED;
-            }
-            LockSupport.parkNanos(pauses * PAUSE.toNanos());
-        }
-    }
-
-    private int left(boolean wasLastChange) {
-        if (wasLastChange) {
-            out().println("Settled. The node of --url is removed: ask another one for the members.");
-            return 0;
-        }
-        err().println("synod: the node of --url did not vote, and is removed. Run this again with another --url");
-        return ExitCode.REFUSED;
-    }
-
-    private Step step() {
-        try {
-            return step(instance());
-        } catch (IOException unanswered) {
-            return new Step.Unsettled(String.valueOf(unanswered.getMessage()));
-        }
-    }
-
-    private Step step(InstanceClient instance) throws IOException {
-        var reply = instance.get(MEMBERS, WITHIN);
-        if (!reply.ok()) {
-            return new Step.Unsettled(reply.summary());
-        }
+    Step step(InstanceClient instance, HttpReply reply, List<String> addresses) throws IOException {
         var members = reply.json().path("members");
+        var surplus = members.valueStream().filter(member -> !addresses.contains(addressOf(member))).toList();
+        if (ifSurplus && surplus.isEmpty()) {
+            return new Step.Settled(reply);
+        }
         var missing = new LinkedHashMap<Integer, String>();
         for (var address : addresses) {
             if (members.valueStream().map(SettleCommand::addressOf).noneMatch(address::equals)) {
@@ -151,10 +67,6 @@ final class SettleCommand extends InstanceCommand {
                     return new Step.Unsettled("two of the addresses are on the host of node " + id + ". Name it once");
                 }
             }
-        }
-        var surplus = members.valueStream().filter(member -> !addresses.contains(addressOf(member))).toList();
-        if (!hasPresident(members)) { // without one, any member may seem down, and the list may be old
-            return new Step.Unsettled("waiting for a president");
         }
         for (var member : members) {
             if (joins(member) && !surplus.contains(member)) { // until it votes, the cluster refuses all other changes
@@ -178,10 +90,6 @@ final class SettleCommand extends InstanceCommand {
 
     private static boolean joins(JsonNode member) {
         return !member.path("role").asString().equals("voter");
-    }
-
-    private static boolean hasPresident(JsonNode members) {
-        return members.valueStream().anyMatch(member -> member.path("state").asString().equals("presiding"));
     }
 
     /** Empty if it is nobody's turn: members that work stay until all missing nodes are added. */

@@ -15,9 +15,18 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Saves the cluster's whole state as a file. */
@@ -32,10 +41,13 @@ import picocli.CommandLine.Parameters;
             "69:no instance answered",
             "77:the instance refused"
         },
-        footer = {"", "Example: synod snapshot synod-2026-11-23.snapshot"})
+        footer = {"", "Examples:", "  synod snapshot backup.snapshot", "  synod snapshot --dated --keep 14 /backups"})
 public final class SnapshotCommand extends InstanceCommand {
 
     private static final Duration WITHIN = Duration.ofSeconds(90);
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern DATED = Pattern.compile("synod-[0-9]{8}T[0-9]{6}Z\\.snapshot");
 
     private final SnapshotTools backups;
 
@@ -45,12 +57,32 @@ public final class SnapshotCommand extends InstanceCommand {
             description = "the file to write; a backup is replaced only by one of the same cluster that is not older")
     private Path file = Path.of("synod.snapshot");
 
+    @Option(
+            names = "--dated",
+            description = "takes FILE as a directory, and writes a file such as synod-20270108T031500Z.snapshot there")
+    private boolean isDated;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description = "with --dated: then deletes all but the newest COUNT dated backups of this cluster")
+    private @Nullable Integer keep;
+
     public SnapshotCommand(SnapshotTools backups) {
         this.backups = backups;
     }
 
     @Override
     public Integer call() throws IOException {
+        if (keep != null && (keep < 1 || !isDated)) {
+            throw new ParameterException(spec().commandLine(), "--keep needs --dated, and a count of 1 or more");
+        }
+        if (isDated) {
+            if (!Files.isDirectory(file)) {
+                return failed(file + " is not a directory. With --dated, name one that exists");
+            }
+            file = file.resolve("synod-" + DATE.format(Instant.now()) + ".snapshot");
+        }
         if (Files.isDirectory(file)) {
             var example = file.resolve("synod.snapshot");
             return failed(file + " is a directory. Name a file, such as " + example);
@@ -75,13 +107,41 @@ public final class SnapshotCommand extends InstanceCommand {
             write(file, download.bytes());
             out().println(
                     "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));
-            return 0;
+            return keep == null ? 0 : deleteOldest(keep, download.bytes());
         } catch (SnapshotTools.Refusal notWhole) {
             return failed(String.valueOf(notWhole.getMessage()));
         } catch (NoSuchFileException missing) {
             return failed(file + " cannot be written: its directory does not exist. Create it first");
         } catch (IOException unwritable) {
             return failed(file + " cannot be written: " + unwritable);
+        }
+    }
+
+    /** A cluster that began again after a loss of its data must not delete the backups that could restore it. */
+    private int deleteOldest(int kept, byte[] snapshot) {
+        try (var files = Files.list(file.toAbsolutePath().resolveSibling("."))) {
+            var oldest = files.map(other -> file.resolveSibling(other.getFileName()))
+                    .filter(other -> DATED.matcher(String.valueOf(other.getFileName())).matches())
+                    .filter(other -> !other.equals(file) && supersedes(snapshot, other))
+                    .sorted(Comparator.reverseOrder())
+                    .skip(kept - 1L)
+                    .toList();
+            for (var old : oldest) {
+                Files.delete(old);
+                out().println("deleted the older backup " + old.getFileName());
+            }
+            return 0;
+        } catch (IOException undeletable) {
+            return failed("the backup is saved, but older ones cannot be deleted: " + undeletable);
+        }
+    }
+
+    private boolean supersedes(byte[] snapshot, Path other) {
+        try {
+            backups.checkReplacement(other, snapshot);
+            return true;
+        } catch (SnapshotTools.Refusal foreignOrLater) {
+            return false;
         }
     }
 
