@@ -7,12 +7,20 @@ image:
   # The image's version; empty: the chart's own. Never `latest`: nodes of different versions may not understand each
   # other.
   tag: ""
+  # The image's digest, `sha256:…`. If it is set, it decides instead of the tag.
+  # @schema {"pattern": "^(sha256:[0-9a-f]{64})?$"}
+  digest: ""
   # When Kubernetes pulls the image.
   # @schema {"enum": ["Always", "IfNotPresent", "Never"]}
   pullPolicy: IfNotPresent
   # Names of the secrets for pulling the image.
   # @schema {"items": {"type": "string"}}
   pullSecrets: []
+
+# The cluster's id, which never changes. Empty: that of the data that is there; for a new cluster, `NAMESPACE.NAME`. A
+# restore needs a new one.
+# @schema {"pattern": "^[A-Za-z0-9._-]*$"}
+clusterId: ""
 
 # The nodes that vote.
 voters:
@@ -23,16 +31,18 @@ voters:
   count: 3
   # Allows a single voter. No other node takes over while its pod is away. For a laptop.
   alone: false
-  # The number of voters with which the cluster began. It never changes. Empty: the chart asks the running cluster; for
-  # a new one it is `count`, at most 3. Set it if a tool such as Argo CD renders the chart without asking the cluster.
-  # @schema {"type": ["integer", "null"], "enum": [1, 3, 5, 7, null]}
-  founders: null
   # The number of voters before this upgrade. Empty: the chart asks the running cluster. Set it only to remove voters,
   # and only if a tool renders the chart without asking the cluster.
   # @schema {"type": ["integer", "null"], "minimum": 0}
   before: null
   # `true` ends all pods and keeps their volumes and the members. With `false` again, all continue from there.
   stopped: false
+  # `true` allows an upgrade while a voter is away, to repair it. Kubernetes then restarts no voter: a pod gets the
+  # change when you delete it. Set `false` again afterwards.
+  repair: false
+  # An upgrade restarts only the pods from this number on, so that you can try it on the last one.
+  # @schema {"minimum": 0}
+  partition: 0
   # Puts each voter on another machine, so that the loss of a machine costs one vote. Set `false` if the Kubernetes
   # cluster has fewer machines than voters.
   apart: true
@@ -50,6 +60,22 @@ voters:
   tolerations: []
   # The priority class of the voters' pods.
   priorityClassName: ""
+  # The affinity of the voters' pods. `apart` adds to it.
+  # @schema {"additionalProperties": true}
+  affinity: {}
+  # More variables of the voters, also from secrets. One with the name of the chart's own, such as `JAVA_OPTS`,
+  # replaces that.
+  # @schema {"items": {"type": "object", "required": ["name"]}}
+  extraEnv: []
+  # Secrets and ConfigMaps with more variables, as in `envFrom`.
+  # @schema {"items": {"type": "object"}}
+  extraEnvFrom: []
+  # More volumes of the voters' pods.
+  # @schema {"items": {"type": "object"}}
+  extraVolumes: []
+  # Where the voters mount them.
+  # @schema {"items": {"type": "object"}}
+  extraVolumeMounts: []
 
 # Where voters keep their promises and votes.
 storage:
@@ -60,7 +86,7 @@ storage:
   journal: disk
   # Confirms that all locks, events and fencing tokens may be lost. `none` needs it.
   mayBeLost: false
-  # The size of each volume.
+  # The size of each volume. To enlarge them, follow the steps that `helm upgrade` prints.
   size: 8Gi
   # The storage class of the volumes; empty: the default of the Kubernetes cluster.
   className: ""
@@ -70,6 +96,32 @@ storage:
     url: ""
     # The secret with the database's `username` and `password`.
     secret: ""
+
+# Scheduled backups, to files such as `synod-20270108T031500Z.snapshot`.
+backup:
+  # When, as a cron expression in UTC, for example `15 3 * * *`. Empty: no backups.
+  schedule: ""
+  # The PersistentVolumeClaim for the files. You create it, so that it outlasts the release.
+  claim: ""
+  # How many backups of this cluster are kept. Those of other clusters are never deleted.
+  # @schema {"minimum": 1}
+  keep: 14
+  # CPU and memory for a backup or a restore. The largest state needs a limit of 512Mi.
+  # @schema {"additionalProperties": true}
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {memory: 512Mi}
+
+# Begins a new cluster from a backup. It needs `clusterId`, and empty volumes.
+restore:
+  # The name of the backup's file. Empty: the cluster begins empty.
+  file: ""
+  # The PersistentVolumeClaim with that file. The first three voters must be able to mount it at once. Empty: their pods
+  # wait until you have copied the file into them.
+  claim: ""
+  # Only if a clock is wrong: the largest fencing token of the last cluster, as for `synod restore --above`.
+  # @schema {"pattern": "^[0-9]*$"}
+  above: ""
 
 # The archive keeps all events for ever.
 archive:
@@ -83,8 +135,18 @@ security:
   # The secret with `callers.yaml`, which says who may do what. Changes take effect without a restart.
   callersSecret: ""
   # The secret with the `token` for the chart's own jobs. The token needs these rights: `cluster:read:*`,
-  # `cluster:members:*`, `locks:acquire:helm-test`, `sessions:open:*`, `topics:read:synod.locks`.
+  # `cluster:members:*`, `locks:acquire:helm-test`, `sessions:open:*`, `topics:read:synod.locks`, and for backups
+  # `cluster:snapshot:*`.
   tokenSecret: ""
+  # Tokens of Kubernetes' service accounts. `callers.yaml` names such a caller by its `subject`.
+  serviceAccounts:
+    # Lets voters and sidecars accept them.
+    enabled: false
+    # The audience that a token must have. Give each cluster of Synod its own.
+    # @schema {"minLength": 1}
+    audience: synod
+    # Where the API server has the keys that sign the tokens. Nodes send their own token there.
+    keys: https://kubernetes.default.svc/openid/v1/jwks
   # Lets everybody who can reach the pods do everything, and even take part as a node. For a laptop.
   open: false
 
@@ -156,11 +218,11 @@ sidecars:
   # `synod-observer`, `tls.key` and `ca.crt`. With cert-manager each pod gets its own certificate; the issuer must exist
   # in that namespace.
   peerSecret: synod-observer
-  # Labels of the namespaces whose pods may have a sidecar; empty: all. A sidecar asks its pod for no token, so
-  # everybody who can create pods there can do everything in the cluster. Only `networkPolicy.enabled` keeps out the
-  # sidecars that others add by hand.
-  # @schema {"additionalProperties": {"type": "string"}}
-  namespaces: {}
+  # The names of the namespaces whose pods may have a sidecar; the webhook needs them. Everybody who can create pods
+  # there can read a sidecar's certificate, which is trusted like a voter's. With callers, each of them needs a copy of
+  # `security.callersSecret`.
+  # @schema {"type": ["array", "object"], "items": {"type": "string"}}
+  namespaces: []
   # How the API server of Kubernetes calls the webhook.
   webhook:
     # What happens to a labelled pod while no webhook answers. `Ignore`: the pod starts without a sidecar, and its
@@ -174,3 +236,85 @@ sidecars:
     secret: ""
     # With `secret`: the certificate of the authority that signed it, in PEM.
     authority: ""
+    # CPU and memory of each of its two pods.
+    # @schema {"additionalProperties": true}
+    resources:
+      requests: {cpu: 100m, memory: 192Mi}
+      limits: {memory: 192Mi}
+    # Labels of the machines on which it may run; empty: as for the voters.
+    # @schema {"additionalProperties": {"type": "string"}}
+    nodeSelector: {}
+    # Taints of machines that it tolerates; empty: as for the voters.
+    # @schema {"items": {"type": "object"}}
+    tolerations: []
+    # Its priority class; empty: as for the voters.
+    priorityClassName: ""
+
+# The pods that change the members, take backups and run `helm test`.
+jobs:
+  # CPU and memory of each, but for backups.
+  # @schema {"additionalProperties": true}
+  resources:
+    requests: {cpu: 50m, memory: 192Mi}
+    limits: {memory: 192Mi}
+  # Labels of the machines on which they may run; empty: as for the voters.
+  # @schema {"additionalProperties": {"type": "string"}}
+  nodeSelector: {}
+  # Taints of machines that they tolerate; empty: as for the voters.
+  # @schema {"items": {"type": "object"}}
+  tolerations: []
+  # Their priority class; empty: as for the voters.
+  priorityClassName: ""
+  # More annotations of these pods, for example to keep out the proxy of a service mesh.
+  # @schema {"additionalProperties": {"type": "string"}}
+  podAnnotations: {}
+
+# The service that clients call.
+service:
+  # Its annotations.
+  # @schema {"additionalProperties": {"type": "string"}}
+  annotations: {}
+
+# The service account of all pods of the chart.
+serviceAccount:
+  # Its annotations.
+  # @schema {"additionalProperties": {"type": "string"}}
+  annotations: {}
+
+# More labels of all objects and pods.
+# @schema {"additionalProperties": {"type": "string"}}
+commonLabels: {}
+
+# Annotations of all objects.
+# @schema {"additionalProperties": {"type": "string"}}
+commonAnnotations: {}
+
+# More labels of all pods.
+# @schema {"additionalProperties": {"type": "string"}}
+podLabels: {}
+
+# Annotations of all pods.
+# @schema {"additionalProperties": {"type": "string"}}
+podAnnotations: {}
+
+# The security context of all pods. Sidecars get its user, group and profile. `null` removes a key.
+# @schema {"additionalProperties": true}
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+
+# The security context of all containers, also of sidecars.
+# @schema {"additionalProperties": true}
+containerSecurityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+
+# `true` leaves user and groups to OpenShift, which refuses pods that name their own. Empty: the chart asks Kubernetes
+# whether it is OpenShift.
+# @schema {"type": ["boolean", "null"]}
+openShift: null

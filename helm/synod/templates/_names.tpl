@@ -20,13 +20,29 @@ app.kubernetes.io/managed-by: {{ (first .).Release.Service }}
 helm.sh/chart: {{ (first .).Chart.Name }}-{{ (first .).Chart.Version }}
 {{- end -}}
 
+{{/* The metadata of an object: call it with (list $ "voter" "-the-end-of-its-name"), and perhaps annotations and labels. */}}
+{{- define "synod.metadata" -}}
+{{- $ := first . -}}
+{{- $more := concat (slice . 3) (list dict dict) -}}
+{{- if not $.Values.jobs -}}
+{{- fail "--reuse-values keeps the defaults of the older chart, which lacks values of this one. Use --reset-then-reuse-values." -}}
+{{- end -}}
+name: {{ include "synod.name" $ }}{{ index . 2 }}
+namespace: {{ $.Release.Namespace | quote }}
+labels: {{- merge (include "synod.labels" (slice . 0 2) | fromYaml) (index $more 1) $.Values.commonLabels | toYaml | nindent 2 }}
+{{- with merge dict (first $more) $.Values.commonAnnotations }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end -}}
+
 {{- define "synod.image" -}}
-{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ with .Values.image.digest }}@{{ . }}{{ end }}
 {{- end -}}
 
 {{/* Clusters that can reach each other need different ones. */}}
 {{- define "synod.clusterId" -}}
-{{ .Release.Namespace }}.{{ include "synod.name" . }}
+{{- $standard := printf "%s.%s" .Release.Namespace (include "synod.name" .) -}}
+{{ .Values.clusterId | default (include "synod.found" . | fromJson).clusterId | default $standard }}
 {{- end -}}
 
 {{/* The domain in which each voter has a name of its own, which its certificate carries. */}}
@@ -39,7 +55,13 @@ helm.sh/chart: {{ (first .).Chart.Name }}-{{ (first .).Chart.Version }}
 {{ include "synod.name" (first .) }}-{{ last . }}.{{ include "synod.peersDomain" (first .) }}:7172
 {{- end -}}
 
-{{/* The members with which the cluster began. New nodes ask these first. */}}
+{{/* The addresses of the first (last .) voters, with blanks between them. */}}
+{{- define "synod.addresses" -}}
+{{- $ := first . -}}
+{{- range until (last . | int) }}{{ include "synod.address" (list $ .) }} {{ end -}}
+{{- end -}}
+
+{{/* The members that found a new cluster. New nodes ask these first. */}}
 {{- define "synod.members" -}}
 {{- $members := list -}}
 {{- range until (include "synod.founders" . | int) -}}

@@ -2,6 +2,9 @@
 {{- define "synod.settings" -}}
 - {name: SYNOD_CLUSTER_ID, value: {{ include "synod.clusterId" . | quote }}}
 - {name: SYNOD_CLUSTER_MEMBERS, value: {{ include "synod.members" . | quote }}}
+{{- if eq (include "synod.founders" .) "1" }}
+- {name: SYNOD_CLUSTER_ALONE, value: "true"}
+{{- end }}
 - name: POD_NAME
   valueFrom: {fieldRef: {fieldPath: metadata.name}}
 # A pod that is not a member yet joins the cluster. Its id comes from its name; this is its address.
@@ -27,9 +30,7 @@
 {{- if .Values.security.open }}
 - {name: SYNOD_SECURITY_OPEN, value: "true"}
 {{- end }}
-{{- if .Values.security.callersSecret }}
-- {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
-{{- end }}
+{{- include "synod.callerSettings" . }}
 {{- if ne .Values.tls.source "none" }}
 - {name: SERVER_SSL_BUNDLE, value: api}
 {{ include "synod.bundle" (list "API" "/etc/synod/api") }}
@@ -39,6 +40,37 @@
 {{- range $name, $value := .Values.settings }}
 {{ include "synod.setting" (list $name $value) }}
 {{- end }}
+{{- end -}}
+
+{{/* How voters and sidecars know their callers. */}}
+{{- define "synod.callerSettings" -}}
+{{- if .Values.security.callersSecret }}
+- {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
+{{- end }}
+{{- with .Values.security.serviceAccounts }}
+{{- if .enabled }}
+- {name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWKSETURI, value: {{ .keys | quote }}}
+- {name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES, value: {{ .audience | quote }}}
+- {name: SYNOD_SECURITY_ISSUER_AUTHORITY, value: /etc/synod/kubernetes/ca.crt}
+- {name: SYNOD_SECURITY_ISSUER_TOKENFILE, value: /etc/synod/kubernetes/token}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/*
+Variables without doubles, which Kubernetes may refuse: call it with (list "variables, as YAML" more). The last one of a
+name wins, at the place of the first, since others may refer to it.
+*/}}
+{{- define "synod.environment" -}}
+{{- $names := list -}}
+{{- $variables := dict -}}
+{{- range concat (first . | fromYamlArray) (last .) -}}
+{{- $names = append $names .name -}}
+{{- $_ := set $variables .name . -}}
+{{- end -}}
+{{- $lines := list -}}
+{{- range uniq $names }}{{ $lines = append $lines (printf "- %s" (get $variables . | toRawJson)) }}{{ end -}}
+{{- join "\n" $lines -}}
 {{- end -}}
 
 {{/* One of the values' settings. Helm reads numbers as floats, and would write a million as 1e+06. */}}

@@ -10,6 +10,7 @@ include it itself, as docs/kubernetes.md shows.
 {{/* The same of any cluster: call it with (list $ "its id" "its members"). */}}
 {{- define "synod.sidecarOf" -}}
 {{- $ := first . -}}
+{{- $pod := include "synod.podSecurityContext" $ | fromYaml -}}
 initContainers:
   - name: synod
     restartPolicy: Always
@@ -26,6 +27,9 @@ initContainers:
       - {name: SERVER_PORT, value: "7171"}
       - {name: MANAGEMENT_SERVER_ADDRESS, value: "0.0.0.0"}
       - {name: MANAGEMENT_SERVER_PORT, value: "7173"}
+      {{- with include "synod.callerSettings" $ }}
+      {{- trim . | nindent 6 }}
+      {{- end }}
       {{- if ne $.Values.tls.source "none" }}
       - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
       {{- include "synod.bundle" (list "PEER" "/etc/synod/peer") | nindent 6 }}
@@ -42,30 +46,39 @@ initContainers:
     startupProbe:
       httpGet: {port: synod-health, path: /actuator/health/liveness}
       periodSeconds: 1
-      failureThreshold: 120
+      failureThreshold: 300
     livenessProbe:
       httpGet: {port: synod-health, path: /actuator/health/liveness}
       periodSeconds: 10
       timeoutSeconds: 5
       failureThreshold: 6
     # The pod is the application's, so all of this is said here, as the strictest pod security standard asks.
-    securityContext:
-      runAsNonRoot: true
-      runAsUser: 10001
-      runAsGroup: 10001
-      allowPrivilegeEscalation: false
-      readOnlyRootFilesystem: true
-      capabilities: {drop: [ALL]}
-      seccompProfile: {type: RuntimeDefault}
+    {{- $identity := pick $pod "runAsNonRoot" "runAsUser" "runAsGroup" "seccompProfile" }}
+    securityContext: {{- merge (deepCopy $.Values.containerSecurityContext) $identity | toYaml | nindent 6 }}
     resources: {{- toYaml $.Values.sidecars.resources | nindent 6 }}
     volumeMounts:
       - {name: synod-tmp, mountPath: /tmp}
+      {{- if $.Values.security.callersSecret }}
+      - {name: synod-callers, mountPath: /etc/synod/callers, readOnly: true}
+      {{- end }}
+      {{- if $.Values.security.serviceAccounts.enabled }}
+      - {name: synod-kubernetes, mountPath: /etc/synod/kubernetes, readOnly: true}
+      {{- end }}
       {{- if ne $.Values.tls.source "none" }}
       - {name: synod-peer, mountPath: /etc/synod/peer, readOnly: true}
       {{- end }}
 volumes:
   - name: synod-tmp
     emptyDir: {medium: Memory, sizeLimit: 32Mi}
+  {{- with $.Values.security.callersSecret }}
+  # A pod can mount only the secrets of its own namespace. Without this one, it does not start.
+  - name: synod-callers
+    secret: {secretName: {{ . }}}
+  {{- end }}
+  {{- if $.Values.security.serviceAccounts.enabled }}
+  - name: synod-kubernetes
+    {{- include "synod.kubernetesVolume" $ | nindent 4 }}
+  {{- end }}
   {{- if eq $.Values.tls.source "cert-manager" }}
   # This certificate only lets the pod observe: voters refuse it for a member.
   - name: synod-peer
@@ -77,7 +90,9 @@ volumes:
         csi.cert-manager.io/issuer-kind: {{ $.Values.tls.issuer.kind }}
         csi.cert-manager.io/dns-names: synod-observer
         csi.cert-manager.io/key-usages: digital signature,key encipherment,server auth,client auth
-        csi.cert-manager.io/fs-group: "10001"
+        {{- with $pod.runAsGroup }}
+        csi.cert-manager.io/fs-group: {{ int64 . | quote }}
+        {{- end }}
   {{- else if eq $.Values.tls.source "secrets" }}
   - name: synod-peer
     secret: {secretName: {{ $.Values.sidecars.peerSecret }}}
@@ -86,4 +101,12 @@ env:
   - {name: SYNOD_CLIENT_ENDPOINTS, value: "http://localhost:7171"}
   - name: SYNOD_CLIENT_PROCESS
     valueFrom: {fieldRef: {fieldPath: metadata.name}}
+{{- end -}}
+
+{{/* Selects the namespaces whose pods may have a sidecar. If none is listed, it is the release's own. */}}
+{{- define "synod.sidecarNamespaces" -}}
+matchExpressions:
+  - key: kubernetes.io/metadata.name
+    operator: In
+    values: {{ .Values.sidecars.namespaces | default (list .Release.Namespace) | toJson }}
 {{- end -}}

@@ -7,9 +7,15 @@
 {{- if .Values.security.callersSecret }}
 - {name: callers, mountPath: /etc/synod/callers, readOnly: true}
 {{- end }}
+{{- if .Values.security.serviceAccounts.enabled }}
+- {name: kubernetes, mountPath: /etc/synod/kubernetes, readOnly: true}
+{{- end }}
 {{- if ne .Values.tls.source "none" }}
 - {name: api, mountPath: /etc/synod/api, readOnly: true}
 - {name: peer, mountPath: /etc/synod/peer, readOnly: true}
+{{- end }}
+{{- with .Values.voters.extraVolumeMounts }}
+{{ toYaml . }}
 {{- end }}
 {{- end -}}
 
@@ -23,6 +29,21 @@
 {{- with .Values.security.callersSecret }}
 - name: callers
   secret: {secretName: {{ . }}}
+{{- end }}
+{{- if .Values.security.serviceAccounts.enabled }}
+- name: kubernetes
+  {{- include "synod.kubernetesVolume" . | nindent 2 }}
+{{- end }}
+{{- if .Values.restore.file }}
+- name: backups
+  {{- with .Values.restore.claim }}
+  persistentVolumeClaim: {claimName: {{ . }}, readOnly: true}
+  {{- else }}
+  emptyDir: {}
+  {{- end }}
+{{- end }}
+{{- with .Values.voters.extraVolumes }}
+{{ toYaml . }}
 {{- end }}
 {{- if ne .Values.tls.source "none" }}
 - name: api
@@ -38,7 +59,9 @@
       csi.cert-manager.io/issuer-kind: {{ .Values.tls.issuer.kind }}
       csi.cert-manager.io/dns-names: "${POD_NAME}.{{ include "synod.peersDomain" . }}"
       csi.cert-manager.io/key-usages: digital signature,key encipherment,server auth,client auth
-      csi.cert-manager.io/fs-group: "10001"
+      {{- with (include "synod.podSecurityContext" . | fromYaml).fsGroup }}
+      csi.cert-manager.io/fs-group: {{ int64 . | quote }}
+      {{- end }}
   {{- else }}
   projected:
     sources:
@@ -55,4 +78,12 @@
       {{- end }}
   {{- end }}
 {{- end }}
+{{- end -}}
+
+{{/* With these, a node reads the keys that sign the tokens of service accounts. Each service account may do that. */}}
+{{- define "synod.kubernetesVolume" -}}
+projected:
+  sources:
+    - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+    - serviceAccountToken: {path: token}
 {{- end -}}

@@ -2,9 +2,7 @@
 # The certificate of the API, for the service's name and the names of single nodes. Peer certificates: _volumes.tpl.
 apiVersion: cert-manager.io/v1
 kind: Certificate
-metadata:
-  name: {{ include "synod.name" . }}-api
-  labels: {{- include "synod.labels" (list . "voter") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "voter" "-api") | nindent 2 }}
 spec:
   secretName: {{ include "synod.apiSecret" . }}
   issuerRef: {name: {{ .Values.tls.issuer.name }}, kind: {{ .Values.tls.issuer.kind }}}

@@ -2,9 +2,7 @@
 # Scrapes each node, also while it is not ready.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.metricsLabels" . | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "metrics" "" dict .Values.metrics.labels) | nindent 2 }}
 spec:
   selector:
     matchLabels: {{- include "synod.selector" (list . "peers") | nindent 6 }}
@@ -17,9 +15,7 @@ spec:
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.metricsLabels" . | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "metrics" "" dict .Values.metrics.labels) | nindent 2 }}
 spec: {{- $alerts | nindent 2 }}
 {{- end }}
 {{- $dashboard := .Files.Get "dashboards/synod.json" }}
@@ -27,17 +23,8 @@ spec: {{- $alerts | nindent 2 }}
 ---
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ include "synod.name" . }}-dashboard
-  labels: {{- include "synod.metricsLabels" . | nindent 4 }}
-    grafana_dashboard: "1"
+{{- $labels := merge (dict "grafana_dashboard" "1") .Values.metrics.labels }}
+metadata: {{- include "synod.metadata" (list . "metrics" "-dashboard" dict $labels) | nindent 2 }}
 data:
   synod.json: | {{- $dashboard | nindent 4 }}
 {{- end }}
-
-{{- define "synod.metricsLabels" -}}
-{{ include "synod.labels" (list . "metrics") }}
-{{- with .Values.metrics.labels }}
-{{ toYaml . }}
-{{- end }}
-{{- end -}}

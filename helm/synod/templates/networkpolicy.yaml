@@ -2,9 +2,7 @@
 # Who can connect to the voters. Their own connections are not limited: databases, issuers of tokens.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.labels" (list . "voter") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "voter" "") | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- include "synod.selector" (list . "voter") | nindent 6 }}
@@ -20,7 +18,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "synod.selector" (list . "voter") | nindent 14 }}
         # Applications with an observer beside them, in the namespaces that may have one.
-        - namespaceSelector: {{ with .Values.sidecars.namespaces }}{matchLabels: {{ toJson . }}}{{ else }}{}{{ end }}
+        - namespaceSelector: {{- include "synod.sidecarNamespaces" . | nindent 12 }}
           podSelector: {matchLabels: {synod.dev/inject: "true"}}
     - ports: [{port: health}]
       {{- with .Values.networkPolicy.scrapers }}

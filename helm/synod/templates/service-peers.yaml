@@ -1,9 +1,7 @@
 # For the nodes: a name for each pod, also before it is ready, because nodes need each other to become ready.
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ include "synod.name" . }}-peers
-  labels: {{- include "synod.labels" (list . "peers") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "peers" "-peers") | nindent 2 }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true

@@ -1,9 +1,7 @@
-# For clients: any ready node takes any request.
+# For clients: any voter takes any request.
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.labels" (list . "voter") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "voter" "" .Values.service.annotations) | nindent 2 }}
 spec:
   selector: {{- include "synod.selector" (list . "voter") | nindent 4 }}
   ports:

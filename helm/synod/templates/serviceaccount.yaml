@@ -1,7 +1,5 @@
-# A name for use in policies. It has no rights and no token.
+# A name for use in policies. It has no rights. Its token is only for reading the keys of service accounts.
 apiVersion: v1
 kind: ServiceAccount
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.labels" (list . "voter") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "voter" "" .Values.serviceAccount.annotations) | nindent 2 }}
 automountServiceAccountToken: false

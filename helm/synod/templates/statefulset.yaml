@@ -1,46 +1,39 @@
 # The voters. A pod's name gives its node's id, address and volume, and these never change.
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: {{ include "synod.name" . }}
-  labels: {{- include "synod.labels" (list . "voter") | nindent 4 }}
-  annotations:
-    # Read at the next upgrade: see _running.tpl.
-    synod.dev/founders: {{ include "synod.founders" . | quote }}
-    synod.dev/voters: {{ .Values.voters.count | quote }}
+metadata: {{- include "synod.metadata" (list . "voter" "" (dict "synod.dev/size" .Values.storage.size)) | nindent 2 }}
 spec:
   replicas: {{ ternary 0 (int .Values.voters.count) .Values.voters.stopped }}
   serviceName: {{ include "synod.name" . }}-peers
   # All pods start at once: a voter needs the votes of others to become ready.
   podManagementPolicy: Parallel
+  {{- if .Values.voters.repair }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else }}
+  # Kubernetes restarts the pods from the last to the first. It does not wait for a lower one that is away: refusals.yaml.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: {{ .Values.voters.partition }}}}
+  {{- end }}
   # Volumes hold promises and votes. Kubernetes keeps them at zero pods, and without the StatefulSet.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
     matchLabels: {{- include "synod.selector" (list . "voter") | nindent 6 }}
   template:
-    metadata:
-      # No labels that change with the chart's version or the number of voters: they would restart every node.
-      labels: {{- include "synod.selector" (list . "voter") | nindent 8 }}
+    # No labels that change with the chart's version or the number of voters: they would restart every node.
+    metadata: {{- include "synod.podMetadata" (list . "voter" dict) | nindent 6 }}
     spec:
-      {{- include "synod.pod" . | nindent 6 }}
+      {{- include "synod.pod" (list . .Values.voters) | nindent 6 }}
       # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
-      {{- with .Values.voters.priorityClassName }}
-      priorityClassName: {{ . }}
-      {{- end }}
-      {{- with .Values.voters.nodeSelector }}
-      nodeSelector: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.voters.tolerations }}
-      tolerations: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- $affinity := deepCopy .Values.voters.affinity }}
       {{- if .Values.voters.apart }}
-      affinity: # a spread constraint would put two of three voters on one machine if there are only two
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels: {{- include "synod.selector" (list . "voter") | nindent 18 }}
+      {{- /* A spread constraint would put two of three voters on one machine if there are only two. */}}
+      {{- $key := "requiredDuringSchedulingIgnoredDuringExecution" }}
+      {{- $voters := dict "matchLabels" (include "synod.selector" (list . "voter") | fromYaml) }}
+      {{- $terms := append (dig "podAntiAffinity" $key list $affinity) (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $voters) }}
+      {{- $affinity = mergeOverwrite $affinity (dict "podAntiAffinity" (dict $key $terms)) }}
+      {{- end }}
+      {{- with $affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
@@ -53,11 +46,17 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{- include "synod.selector" (list . "voter") | nindent 14 }}
+      {{- if .Values.restore.file }}
+      initContainers: {{- include "synod.restore" . | nindent 8 }}
+      {{- end }}
       containers:
         - name: synod
           {{- include "synod.container" . | nindent 10 }}
           args: [server]
-          env: {{- include "synod.settings" . | nindent 12 }}
+          env: {{- include "synod.environment" (list (include "synod.settings" .) .Values.voters.extraEnv) | nindent 12 }}
+          {{- with .Values.voters.extraEnvFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - {name: api, containerPort: 7171}
             - {name: peers, containerPort: 7172}
@@ -72,11 +71,11 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe: # hears a president, and has caught up
-            httpGet: {port: health, path: /actuator/health/readiness}
-            periodSeconds: 2
+          readinessProbe: # hears a president, has caught up, and votes
+            httpGet: {port: health, path: /actuator/health/voting}
+            periodSeconds: 1
             timeoutSeconds: 2
-            failureThreshold: 2
+            failureThreshold: 4
           lifecycle:
             # Only for the endpoints: on SIGTERM the server refuses new connections, while others still send them here
             # for a moment. It hands its presidency over by itself. It stays a member: this pod comes back.

@@ -1,21 +1,16 @@
 {{- if and .Values.sidecars.enabled (not .Values.sidecars.webhook.secret) }}
 {{- $name := printf "%s-webhook" (include "synod.name" .) }}
-{{- $labels := include "synod.labels" (list . "webhook") }}
 # An authority of the webhook's own, for ten years: what the API server trusts stays the same when the webhook's
 # certificate is renewed. One that signed itself would be refused until the API server knew the next.
 apiVersion: cert-manager.io/v1
 kind: Issuer
-metadata:
-  name: {{ $name }}-beginning
-  labels: {{- $labels | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "webhook" "-webhook-beginning") | nindent 2 }}
 spec:
   selfSigned: {}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
-metadata:
-  name: {{ $name }}-authority
-  labels: {{- $labels | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "webhook" "-webhook-authority") | nindent 2 }}
 spec:
   isCA: true
   commonName: {{ $name }}-authority
@@ -26,17 +21,13 @@ spec:
 ---
 apiVersion: cert-manager.io/v1
 kind: Issuer
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "webhook" "-webhook") | nindent 2 }}
 spec:
   ca: {secretName: {{ $name }}-authority}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
-metadata:
-  name: {{ $name }}
-  labels: {{- $labels | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "webhook" "-webhook") | nindent 2 }}
 spec:
   secretName: {{ $name }}-tls
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}

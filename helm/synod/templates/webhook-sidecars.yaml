@@ -2,9 +2,7 @@
 # What the webhook adds to pods: a file for each cluster, read again for each pod.
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ include "synod.name" . }}-sidecars
-  labels: {{- include "synod.labels" (list . "webhook") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list . "webhook" "-sidecars") | nindent 2 }}
 data:
   {{ include "synod.clusterId" . }}.yaml: |
     {{- include "synod.sidecar" . | nindent 4 }}

@@ -1,14 +1,9 @@
 {{- if .Values.sidecars.enabled }}
 {{- $name := printf "%s-webhook" (include "synod.name" .) }}
-{{- if and .Values.sidecars.webhook.secret (not .Values.sidecars.webhook.authority) }}
-{{- fail "sidecars.webhook.secret is set and sidecars.webhook.authority is not: the API server would trust no webhook. Set it to the certificate of who signed that secret's." }}
-{{- end }}
 # Adds sidecars to labelled pods. Two replicas: a pod created while none answers gets no sidecar.
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: {{ $name }}
-  labels: {{- include "synod.labels" (list . "webhook") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list $ "webhook" "-webhook") | nindent 2 }}
 spec:
   replicas: 2
   strategy:
@@ -16,10 +11,9 @@ spec:
   selector:
     matchLabels: {{- include "synod.selector" (list . "webhook") | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "synod.selector" (list . "webhook") | nindent 8 }}
+    metadata: {{- include "synod.podMetadata" (list . "webhook" dict) | nindent 6 }}
     spec:
-      {{- include "synod.pod" . | nindent 6 }}
+      {{- include "synod.pod" (list . .Values.sidecars.webhook) | nindent 6 }}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -32,18 +26,23 @@ spec:
           args: [webhook, "--cluster={{ include "synod.clusterId" . }}"]
           ports:
             - {name: webhook, containerPort: 10250}
+          startupProbe: # on a busy machine, the start takes longer than the liveness probe would wait
+            httpGet: {port: webhook, path: /health, scheme: HTTPS}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 150
           readinessProbe:
             httpGet: {port: webhook, path: /health, scheme: HTTPS}
             periodSeconds: 2
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: {port: webhook, path: /health, scheme: HTTPS}
             timeoutSeconds: 5
+            failureThreshold: 6
           lifecycle:
             # The API server still sends requests for a moment after the pod begins to end.
             preStop: {sleep: {seconds: 5}}
-          resources:
-            requests: {cpu: 20m, memory: 192Mi}
-            limits: {memory: 192Mi}
+          resources: {{- toYaml .Values.sidecars.webhook.resources | nindent 12 }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: sidecars, mountPath: /etc/synod/sidecars, readOnly: true}
@@ -58,9 +57,7 @@ spec:
 ---
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ $name }}
-  labels: {{- include "synod.labels" (list . "webhook") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list $ "webhook" "-webhook") | nindent 2 }}
 spec:
   selector: {{- include "synod.selector" (list . "webhook") | nindent 4 }}
   ports:
@@ -69,9 +66,7 @@ spec:
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
-metadata:
-  name: {{ $name }}
-  labels: {{- include "synod.labels" (list $ "webhook") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list $ "webhook" "-webhook") | nindent 2 }}
 spec:
   podSelector:
     matchLabels: {{- include "synod.selector" (list $ "webhook") | nindent 6 }}
@@ -83,9 +78,7 @@ spec:
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ $name }}
-  labels: {{- include "synod.labels" (list . "webhook") | nindent 4 }}
+metadata: {{- include "synod.metadata" (list $ "webhook" "-webhook") | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:
@@ -93,13 +86,11 @@ spec:
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
+{{- $injection := dict "cert-manager.io/inject-ca-from" (printf "%s/%s-authority" .Release.Namespace $name) }}
+{{- $metadata := include "synod.metadata" (list . "webhook" "" (ternary $injection dict (empty .Values.sidecars.webhook.secret))) | fromYaml }}
 metadata:
   name: {{ .Release.Namespace }}-{{ $name }}
-  labels: {{- include "synod.labels" (list . "webhook") | nindent 4 }}
-  {{- if not .Values.sidecars.webhook.secret }}
-  annotations:
-    cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ $name }}-authority
-  {{- end }}
+  {{- omit $metadata "name" "namespace" | toYaml | nindent 2 }}
 webhooks:
   - name: sidecars.synod.dev
     admissionReviewVersions: [v1]
@@ -113,10 +104,7 @@ webhooks:
     # The API server calls the webhook for these pods only.
     objectSelector:
       matchLabels: {synod.dev/inject: "true"}
-    {{- with .Values.sidecars.namespaces }}
-    namespaceSelector:
-      matchLabels: {{- toYaml . | nindent 8 }}
-    {{- end }}
+    namespaceSelector: {{- include "synod.sidecarNamespaces" . | nindent 6 }}
     failurePolicy: {{ .Values.sidecars.webhook.failurePolicy }}
     # Once more where another webhook adds containers after this one: they get their environment, and no second sidecar.
     reinvocationPolicy: IfNeeded

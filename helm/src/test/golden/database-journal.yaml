@@ -1,19 +1,22 @@
 ---
 # Source: synod/templates/poddisruptionbudget.yaml
-# Kubernetes may end one voter at a time, so that a majority stays.
+# Kubernetes may end one voter at a time, so that a majority stays. Only ready pods count, and only a pod that votes is
+# ready. One that does not vote may be evicted while all others do.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
@@ -21,19 +24,43 @@ spec:
       app.kubernetes.io/component: voter
 ---
 # Source: synod/templates/serviceaccount.yaml
-# A name for use in policies. It has no rights and no token.
+# A name for use in policies. It has no rights. Its token is only for reading the keys of service accounts.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 automountServiceAccountToken: false
+---
+# Source: synod/templates/record.yaml
+# What the next upgrade must know of the cluster, and an install over its volumes. Like them, it outlasts an uninstall.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: synod-cluster
+  namespace: "shop"
+  labels:
+    app.kubernetes.io/component: voter
+    app.kubernetes.io/instance: synod
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: synod-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+data:
+  clusterId: "shop.synod"
+  founders: "3"
+  voters: "3"
+  journal: database
+  restored: ""
 ---
 # Source: synod/templates/service-peers.yaml
 # For the nodes: a name for each pod, also before it is ready, because nodes need each other to become ready.
@@ -41,12 +68,13 @@ apiVersion: v1
 kind: Service
 metadata:
   name: synod-peers
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: peers
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   clusterIP: None
@@ -60,17 +88,18 @@ spec:
     - {name: health, port: 7173, targetPort: health}
 ---
 # Source: synod/templates/service.yaml
-# For clients: any ready node takes any request.
+# For clients: any voter takes any request.
 apiVersion: v1
 kind: Service
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   selector:
@@ -81,34 +110,42 @@ spec:
     - {name: api, port: 7171, targetPort: api}
 ---
 # Source: synod/templates/test-lock-and-event.yaml
-# `helm test`: takes a lock and reads the event of its grant, each from any node.
+# `helm test`: takes a lock and reads the event of its grant, each from any node. The pod stays, for `--logs`.
 apiVersion: v1
 kind: Pod
 metadata:
   name: synod-test
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
   annotations:
     helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-delete-policy: before-hook-creation
 spec:
-  # Nothing here asks the Kubernetes API for anything.
   serviceAccountName: synod
   automountServiceAccountToken: false
   # The variables that Kubernetes adds for services could be taken for settings.
   enableServiceLinks: false
   securityContext:
-    runAsNonRoot: true
-    runAsUser: 10001
-    runAsGroup: 10001
     fsGroup: 10001
     fsGroupChangePolicy: OnRootMismatch
-    seccompProfile: {type: RuntimeDefault}
+    runAsGroup: 10001
+    runAsNonRoot: true
+    runAsUser: 10001
+    seccompProfile:
+      type: RuntimeDefault
+  volumes:
+    - name: tmp
+      emptyDir: {medium: Memory, sizeLimit: 32Mi}
+    - name: authority
+      secret:
+        secretName: synod-api
+        items: [{key: ca.crt, path: ca.crt}]
   restartPolicy: Never
   containers:
     - name: test
@@ -116,8 +153,10 @@ spec:
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
+        capabilities:
+          drop:
+          - ALL
         readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
       args:
         - "lock"
         - "helm-test"
@@ -132,18 +171,118 @@ spec:
         - name: SYNOD_TOKEN
           valueFrom: {secretKeyRef: {name: synod-token, key: token}}
       resources:
-        requests: {cpu: 50m, memory: 192Mi}
-        limits: {memory: 192Mi}
+        limits:
+          memory: 192Mi
+        requests:
+          cpu: 50m
+          memory: 192Mi
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
         - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
-  volumes:
-    - name: tmp
-      emptyDir: {medium: Memory, sizeLimit: 32Mi}
-    - name: authority
-      secret:
-        secretName: synod-api
-        items: [{key: ca.crt, path: ca.crt}]
+---
+# Source: synod/templates/members.yaml
+# Makes the voters' pods the members, and then rests. A hook cannot do that: with --wait, Helm first waits for pods that
+# are ready only as members. Nor can a job: it needs a new name each time, and Helm fails to roll back to the old one.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: synod-members
+  namespace: "shop"
+  labels:
+    app.kubernetes.io/component: members
+    app.kubernetes.io/instance: synod
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: synod-0.1.0
+spec:
+  replicas: 1
+  strategy:
+    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: synod
+      app.kubernetes.io/instance: "synod"
+      app.kubernetes.io/component: members
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: members
+        app.kubernetes.io/instance: synod
+        app.kubernetes.io/name: synod
+      annotations:
+        synod.dev/revision: "1"
+    spec:
+      serviceAccountName: synod
+      automountServiceAccountToken: false
+      # The variables that Kubernetes adds for services could be taken for settings.
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+        - name: tmp
+          emptyDir: {medium: Memory, sizeLimit: 32Mi}
+        - name: authority
+          secret:
+            secretName: synod-api
+            items: [{key: ca.crt, path: ca.crt}]
+      terminationGracePeriodSeconds: 1
+      initContainers:
+        - name: settle
+          image: synod/coordinator:0.1.0
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
+          args:
+            - "members"
+            - "settle"
+            - "--within=15m"
+            - "--ca=/etc/synod/authority/ca.crt"
+            - "synod-0.synod-peers.shop.svc:7172"
+            - "synod-1.synod-peers.shop.svc:7172"
+            - "synod-2.synod-peers.shop.svc:7172"
+          env:
+            - {name: SYNOD_URL, value: "https://synod.shop.svc:7171"}
+            - name: SYNOD_TOKEN
+              valueFrom: {secretKeyRef: {name: synod-token, key: token}}
+          resources:
+            limits:
+              memory: 192Mi
+            requests:
+              cpu: 50m
+              memory: 192Mi
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
+      containers:
+        - name: settled
+          image: synod/coordinator:0.1.0
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
+          command: [sleep, infinity]
+          resources:
+            limits:
+              memory: 192Mi
+            requests:
+              cpu: 50m
+              memory: 192Mi
 ---
 # Source: synod/templates/statefulset.yaml
 # The voters. A pod's name gives its node's id, address and volume, and these never change.
@@ -151,22 +290,23 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
   annotations:
-    # Read at the next upgrade: see _running.tpl.
-    synod.dev/founders: "3"
-    synod.dev/voters: "3"
+    synod.dev/size: 8Gi
 spec:
   replicas: 3
   serviceName: synod-peers
   # All pods start at once: a voter needs the votes of others to become ready.
   podManagementPolicy: Parallel
+  # Kubernetes restarts the pods from the last to the first. It does not wait for a lower one that is away: refusals.yaml.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   # Volumes hold promises and votes. Kubernetes keeps them at zero pods, and without the StatefulSet.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
@@ -175,36 +315,36 @@ spec:
       app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   template:
+    # No labels that change with the chart's version or the number of voters: they would restart every node.
     metadata:
-      # No labels that change with the chart's version or the number of voters: they would restart every node.
       labels:
-        app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: voter
+        app.kubernetes.io/instance: synod
+        app.kubernetes.io/name: synod
     spec:
-      # Nothing here asks the Kubernetes API for anything.
       serviceAccountName: synod
       automountServiceAccountToken: false
       # The variables that Kubernetes adds for services could be taken for settings.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
-      affinity: # a spread constraint would put two of three voters on one machine if there are only two
+      affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/name: synod
-                  app.kubernetes.io/instance: "synod"
-                  app.kubernetes.io/component: voter
+          - labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: voter
+                app.kubernetes.io/instance: synod
+                app.kubernetes.io/name: synod
+            topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -228,38 +368,35 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           args: [server]
           env:
-            - {name: SYNOD_CLUSTER_ID, value: "shop.synod"}
-            - {name: SYNOD_CLUSTER_MEMBERS, value: "1=synod-0.synod-peers.shop.svc:7172,2=synod-1.synod-peers.shop.svc:7172,3=synod-2.synod-peers.shop.svc:7172"}
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            # A pod that is not a member yet joins the cluster. Its id comes from its name; this is its address.
-            - {name: SYNOD_PEER_ADVERTISED, value: "$(POD_NAME).synod-peers.shop.svc:7172"}
-            - {name: SERVER_ADDRESS, value: "0.0.0.0"}
-            # The heap's part of the container's memory. Java's default is a quarter.
-            - {name: JAVA_OPTS, value: "-XX:MaxRAMPercentage=50"}
-            - {name: SYNOD_JOURNAL_TYPE, value: jpa}
-            - {name: SYNOD_JOURNAL_URL, value: "jdbc:postgresql://journal:5432/synod"}
-            - name: SYNOD_JOURNAL_USERNAME
-              valueFrom: {secretKeyRef: {name: synod-journal, key: username}}
-            - name: SYNOD_JOURNAL_PASSWORD
-              valueFrom: {secretKeyRef: {name: synod-journal, key: password}}
-            - {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
-            - {name: SERVER_SSL_BUNDLE, value: api}
-            - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/api/tls.crt"}
-            - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/api/tls.key"}
-            - {name: SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_VERIFYKEYS, value: "true"}
-            - {name: SPRING_SSL_BUNDLE_PEM_API_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/api/ca.crt"}
-            - {name: SPRING_SSL_BUNDLE_PEM_API_RELOADONUPDATE, value: "true"}
-            - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
-            - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/peer/$(POD_NAME)/tls.crt"}
-            - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/peer/$(POD_NAME)/tls.key"}
-            - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_VERIFYKEYS, value: "true"}
-            - {name: SPRING_SSL_BUNDLE_PEM_PEER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/peer/$(POD_NAME)/ca.crt"}
-            - {name: SPRING_SSL_BUNDLE_PEM_PEER_RELOADONUPDATE, value: "true"}
+            - {"name":"SYNOD_CLUSTER_ID","value":"shop.synod"}
+            - {"name":"SYNOD_CLUSTER_MEMBERS","value":"1=synod-0.synod-peers.shop.svc:7172,2=synod-1.synod-peers.shop.svc:7172,3=synod-2.synod-peers.shop.svc:7172"}
+            - {"name":"POD_NAME","valueFrom":{"fieldRef":{"fieldPath":"metadata.name"}}}
+            - {"name":"SYNOD_PEER_ADVERTISED","value":"$(POD_NAME).synod-peers.shop.svc:7172"}
+            - {"name":"SERVER_ADDRESS","value":"0.0.0.0"}
+            - {"name":"JAVA_OPTS","value":"-XX:MaxRAMPercentage=50"}
+            - {"name":"SYNOD_JOURNAL_TYPE","value":"jpa"}
+            - {"name":"SYNOD_JOURNAL_URL","value":"jdbc:postgresql://journal:5432/synod"}
+            - {"name":"SYNOD_JOURNAL_USERNAME","valueFrom":{"secretKeyRef":{"key":"username","name":"synod-journal"}}}
+            - {"name":"SYNOD_JOURNAL_PASSWORD","valueFrom":{"secretKeyRef":{"key":"password","name":"synod-journal"}}}
+            - {"name":"SYNOD_SECURITY_CALLERS","value":"/etc/synod/callers/callers.yaml"}
+            - {"name":"SERVER_SSL_BUNDLE","value":"api"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_CERTIFICATE","value":"file:/etc/synod/api/tls.crt"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_PRIVATEKEY","value":"file:/etc/synod/api/tls.key"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_API_KEYSTORE_VERIFYKEYS","value":"true"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_API_TRUSTSTORE_CERTIFICATE","value":"file:/etc/synod/api/ca.crt"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_API_RELOADONUPDATE","value":"true"}
+            - {"name":"SYNOD_PEER_SSLBUNDLE","value":"peer"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE","value":"file:/etc/synod/peer/$(POD_NAME)/tls.crt"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY","value":"file:/etc/synod/peer/$(POD_NAME)/tls.key"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_VERIFYKEYS","value":"true"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_PEER_TRUSTSTORE_CERTIFICATE","value":"file:/etc/synod/peer/$(POD_NAME)/ca.crt"}
+            - {"name":"SPRING_SSL_BUNDLE_PEM_PEER_RELOADONUPDATE","value":"true"}
           ports:
             - {name: api, containerPort: 7171}
             - {name: peers, containerPort: 7172}
@@ -274,11 +411,11 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe: # hears a president, and has caught up
-            httpGet: {port: health, path: /actuator/health/readiness}
-            periodSeconds: 2
+          readinessProbe: # hears a president, has caught up, and votes
+            httpGet: {port: health, path: /actuator/health/voting}
+            periodSeconds: 1
             timeoutSeconds: 2
-            failureThreshold: 2
+            failureThreshold: 4
           lifecycle:
             # Only for the endpoints: on SIGTERM the server refuses new connections, while others still send them here
             # for a moment. It hands its presidency over by itself. It stays a member: this pod comes back.
@@ -355,57 +492,71 @@ spec:
                     - {key: tls.key, path: synod-6/tls.key}
                     - {key: ca.crt, path: synod-6/ca.crt}
 ---
-# Source: synod/templates/job-after.yaml
-# Adds voters to the cluster when their pods run.
+# Source: synod/templates/jobs.yaml
+# Removes the voters that a later revision has added, before their pods end.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: synod-settle
+  name: synod-rollback-74439b
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
   annotations:
-    helm.sh/hook: post-upgrade,post-rollback
+    helm.sh/hook: pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
 spec:
-  backoffLimit: 3
-  activeDeadlineSeconds: 900
+  backoffLimit: 0
+  # Helm leaves a hook that has failed. One that it has given up on must not change the members much later.
+  activeDeadlineSeconds: 300
+  ttlSecondsAfterFinished: 86400
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: job
+        app.kubernetes.io/instance: synod
+        app.kubernetes.io/name: synod
     spec:
-      # Nothing here asks the Kubernetes API for anything.
+      restartPolicy: Never
       serviceAccountName: synod
       automountServiceAccountToken: false
       # The variables that Kubernetes adds for services could be taken for settings.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
-      restartPolicy: Never
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      volumes:
+        - name: tmp
+          emptyDir: {medium: Memory, sizeLimit: 32Mi}
+        - name: authority
+          secret:
+            secretName: synod-api
+            items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: settle
           image: synod/coordinator:0.1.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           args:
             - "members"
             - "settle"
-            - "--within=10m"
+            - "--if-surplus"
+            - "--within=45s"
             - "--ca=/etc/synod/authority/ca.crt"
             - "synod-0.synod-peers.shop.svc:7172"
             - "synod-1.synod-peers.shop.svc:7172"
@@ -415,11 +566,60 @@ spec:
             - name: SYNOD_TOKEN
               valueFrom: {secretKeyRef: {name: synod-token, key: token}}
           resources:
-            requests: {cpu: 50m, memory: 192Mi}
-            limits: {memory: 192Mi}
+            limits:
+              memory: 192Mi
+            requests:
+              cpu: 50m
+              memory: 192Mi
+          terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
+          command: [sh, -c, 'synod "$@" || echo "The rollback goes on."', synod]
+---
+# Source: synod/templates/jobs.yaml
+# Helm reports success only when exactly these pods are the members, and all of them vote.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: synod-after-9159ef
+  namespace: "shop"
+  labels:
+    app.kubernetes.io/component: job
+    app.kubernetes.io/instance: synod
+    app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
+    helm.sh/chart: synod-0.1.0
+  annotations:
+    helm.sh/hook: post-install,post-upgrade,post-rollback
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  backoffLimit: 3
+  # Helm leaves a hook that has failed. One that it has given up on must not change the members much later.
+  activeDeadlineSeconds: 900
+  ttlSecondsAfterFinished: 86400
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: job
+        app.kubernetes.io/instance: synod
+        app.kubernetes.io/name: synod
+    spec:
+      restartPolicy: Never
+      serviceAccountName: synod
+      automountServiceAccountToken: false
+      # The variables that Kubernetes adds for services could be taken for settings.
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       volumes:
         - name: tmp
           emptyDir: {medium: Memory, sizeLimit: 32Mi}
@@ -427,3 +627,36 @@ spec:
           secret:
             secretName: synod-api
             items: [{key: ca.crt, path: ca.crt}]
+      containers:
+        - name: check
+          image: synod/coordinator:0.1.0
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
+          args:
+            - "members"
+            - "check"
+            - "--only"
+            - "--within=15m"
+            - "--ca=/etc/synod/authority/ca.crt"
+            - "synod-0.synod-peers.shop.svc:7172"
+            - "synod-1.synod-peers.shop.svc:7172"
+            - "synod-2.synod-peers.shop.svc:7172"
+          env:
+            - {name: SYNOD_URL, value: "https://synod.shop.svc:7171"}
+            - name: SYNOD_TOKEN
+              valueFrom: {secretKeyRef: {name: synod-token, key: token}}
+          resources:
+            limits:
+              memory: 192Mi
+            requests:
+              cpu: 50m
+              memory: 192Mi
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            - {name: authority, mountPath: /etc/synod/authority, readOnly: true}

@@ -1,19 +1,22 @@
 ---
 # Source: synod/templates/poddisruptionbudget.yaml
-# Kubernetes may end one voter at a time, so that a majority stays.
+# Kubernetes may end one voter at a time, so that a majority stays. Only ready pods count, and only a pod that votes is
+# ready. One that does not vote may be evicted while all others do.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   maxUnavailable: 1
+  unhealthyPodEvictionPolicy: IfHealthyBudget
   selector:
     matchLabels:
       app.kubernetes.io/name: synod
@@ -21,17 +24,18 @@ spec:
       app.kubernetes.io/component: voter
 ---
 # Source: synod/templates/serviceaccount.yaml
-# A name for use in policies. It has no rights and no token.
+# A name for use in policies. It has no rights. Its token is only for reading the keys of service accounts.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 automountServiceAccountToken: false
 ---
@@ -41,12 +45,13 @@ apiVersion: v1
 kind: Service
 metadata:
   name: synod-peers
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: peers
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   clusterIP: None
@@ -60,17 +65,18 @@ spec:
     - {name: health, port: 7173, targetPort: health}
 ---
 # Source: synod/templates/service.yaml
-# For clients: any ready node takes any request.
+# For clients: any voter takes any request.
 apiVersion: v1
 kind: Service
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
 spec:
   selector:
@@ -81,34 +87,38 @@ spec:
     - {name: api, port: 7171, targetPort: api}
 ---
 # Source: synod/templates/test-lock-and-event.yaml
-# `helm test`: takes a lock and reads the event of its grant, each from any node.
+# `helm test`: takes a lock and reads the event of its grant, each from any node. The pod stays, for `--logs`.
 apiVersion: v1
 kind: Pod
 metadata:
   name: synod-test
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: job
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
   annotations:
     helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-delete-policy: before-hook-creation
 spec:
-  # Nothing here asks the Kubernetes API for anything.
   serviceAccountName: synod
   automountServiceAccountToken: false
   # The variables that Kubernetes adds for services could be taken for settings.
   enableServiceLinks: false
   securityContext:
-    runAsNonRoot: true
-    runAsUser: 10001
-    runAsGroup: 10001
     fsGroup: 10001
     fsGroupChangePolicy: OnRootMismatch
-    seccompProfile: {type: RuntimeDefault}
+    runAsGroup: 10001
+    runAsNonRoot: true
+    runAsUser: 10001
+    seccompProfile:
+      type: RuntimeDefault
+  volumes:
+    - name: tmp
+      emptyDir: {medium: Memory, sizeLimit: 32Mi}
   restartPolicy: Never
   containers:
     - name: test
@@ -116,8 +126,10 @@ spec:
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
+        capabilities:
+          drop:
+          - ALL
         readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
       args:
         - "lock"
         - "helm-test"
@@ -129,13 +141,14 @@ spec:
       env:
         - {name: SYNOD_URL, value: "http://synod.shop.svc:7171"}
       resources:
-        requests: {cpu: 50m, memory: 192Mi}
-        limits: {memory: 192Mi}
+        limits:
+          memory: 192Mi
+        requests:
+          cpu: 50m
+          memory: 192Mi
+      terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
-  volumes:
-    - name: tmp
-      emptyDir: {medium: Memory, sizeLimit: 32Mi}
 ---
 # Source: synod/templates/statefulset.yaml
 # The voters. A pod's name gives its node's id, address and volume, and these never change.
@@ -143,22 +156,23 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: synod
+  namespace: "shop"
   labels:
-    app.kubernetes.io/name: synod
-    app.kubernetes.io/instance: "synod"
     app.kubernetes.io/component: voter
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
+    app.kubernetes.io/name: synod
+    app.kubernetes.io/version: 0.1.0
     helm.sh/chart: synod-0.1.0
   annotations:
-    # Read at the next upgrade: see _running.tpl.
-    synod.dev/founders: "1"
-    synod.dev/voters: "1"
+    synod.dev/size: 8Gi
 spec:
   replicas: 1
   serviceName: synod-peers
   # All pods start at once: a voter needs the votes of others to become ready.
   podManagementPolicy: Parallel
+  # Kubernetes restarts the pods from the last to the first. It does not wait for a lower one that is away: refusals.yaml.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   # Volumes hold promises and votes. Kubernetes keeps them at zero pods, and without the StatefulSet.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector:
@@ -167,36 +181,36 @@ spec:
       app.kubernetes.io/instance: "synod"
       app.kubernetes.io/component: voter
   template:
+    # No labels that change with the chart's version or the number of voters: they would restart every node.
     metadata:
-      # No labels that change with the chart's version or the number of voters: they would restart every node.
       labels:
-        app.kubernetes.io/name: synod
-        app.kubernetes.io/instance: "synod"
         app.kubernetes.io/component: voter
+        app.kubernetes.io/instance: synod
+        app.kubernetes.io/name: synod
     spec:
-      # Nothing here asks the Kubernetes API for anything.
       serviceAccountName: synod
       automountServiceAccountToken: false
       # The variables that Kubernetes adds for services could be taken for settings.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: {type: RuntimeDefault}
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: RuntimeDefault
       # preStop takes 3 s. The server takes at most 20 s to hand over, answer and close.
       terminationGracePeriodSeconds: 30
-      affinity: # a spread constraint would put two of three voters on one machine if there are only two
+      affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/name: synod
-                  app.kubernetes.io/instance: "synod"
-                  app.kubernetes.io/component: voter
+          - labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: voter
+                app.kubernetes.io/instance: synod
+                app.kubernetes.io/name: synod
+            topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -220,23 +234,22 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
             readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
           args: [server]
           env:
-            - {name: SYNOD_CLUSTER_ID, value: "shop.synod"}
-            - {name: SYNOD_CLUSTER_MEMBERS, value: "1=synod-0.synod-peers.shop.svc:7172"}
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            # A pod that is not a member yet joins the cluster. Its id comes from its name; this is its address.
-            - {name: SYNOD_PEER_ADVERTISED, value: "$(POD_NAME).synod-peers.shop.svc:7172"}
-            - {name: SERVER_ADDRESS, value: "0.0.0.0"}
-            # The heap's part of the container's memory. Java's default is a quarter.
-            - {name: JAVA_OPTS, value: "-XX:MaxRAMPercentage=50"}
-            - {name: SYNOD_NODE_DATADIR, value: /var/lib/synod}
-            # A damaged node, or a removed one that is added again, takes a new id by itself.
-            - {name: SYNOD_NODE_ONDAMAGE, value: replace}
-            - {name: SYNOD_SECURITY_OPEN, value: "true"}
+            - {"name":"SYNOD_CLUSTER_ID","value":"shop.synod"}
+            - {"name":"SYNOD_CLUSTER_MEMBERS","value":"1=synod-0.synod-peers.shop.svc:7172"}
+            - {"name":"SYNOD_CLUSTER_ALONE","value":"true"}
+            - {"name":"POD_NAME","valueFrom":{"fieldRef":{"fieldPath":"metadata.name"}}}
+            - {"name":"SYNOD_PEER_ADVERTISED","value":"$(POD_NAME).synod-peers.shop.svc:7172"}
+            - {"name":"SERVER_ADDRESS","value":"0.0.0.0"}
+            - {"name":"JAVA_OPTS","value":"-XX:MaxRAMPercentage=50"}
+            - {"name":"SYNOD_NODE_DATADIR","value":"/var/lib/synod"}
+            - {"name":"SYNOD_NODE_ONDAMAGE","value":"replace"}
+            - {"name":"SYNOD_SECURITY_OPEN","value":"true"}
           ports:
             - {name: api, containerPort: 7171}
             - {name: peers, containerPort: 7172}
@@ -251,11 +264,11 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          readinessProbe: # hears a president, and has caught up
-            httpGet: {port: health, path: /actuator/health/readiness}
-            periodSeconds: 2
+          readinessProbe: # hears a president, has caught up, and votes
+            httpGet: {port: health, path: /actuator/health/voting}
+            periodSeconds: 1
             timeoutSeconds: 2
-            failureThreshold: 2
+            failureThreshold: 4
           lifecycle:
             # Only for the endpoints: on SIGTERM the server refuses new connections, while others still send them here
             # for a moment. It hands its presidency over by itself. It stays a member: this pod comes back.

@@ -7,6 +7,7 @@ security:
   tokenSecret: synod-token
 sidecars:
   enabled: true
+  namespaces: [shop, till]
   clusters:
     shop.orders: 1=orders-synod-0.orders-synod-peers.shop.svc:7172
   webhook:

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The chart as Helm renders it. */
@@ -71,6 +72,14 @@ final class Chart {
         return requireNonNull(((ConfigMap) notes).getData().get("notes"));
     }
 
+    /** Values as on a command line, with blanks between them: {@code voters.count=5 voters.apart=false}. */
+    static Map<String, String> values(String text) {
+        return Stream.of(text.split(" "))
+                .filter(value -> !value.isEmpty())
+                .map(value -> value.split("=", 2))
+                .collect(Collectors.toMap(value -> value[0], value -> value[1]));
+    }
+
     /** Their names; each is a file of values. */
     static Stream<String> scenarios() {
         return files(SCENARIOS).map(file -> file.getFileName().toString().replace(".yaml", ""));
@@ -99,6 +108,9 @@ final class Chart {
     }
 
     private static Path copied(Path to) {
+        if (Files.exists(to)) {
+            files(to).forEach(file -> file.toFile().delete()); // the chart may have lost a template
+        }
         files(FOLDER).forEach(file ->
                 write(to.resolve(FOLDER.relativize(file)), text(file).replace(HOOK, SHOWN_HOOK)));
         return to;

@@ -1,12 +1,21 @@
 package dev.synod.helm;
 
+import static java.util.Objects.requireNonNull;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.cfg.MapperConfig;
@@ -61,6 +70,36 @@ record Manifests(List<HasMetadata> all) {
             throw new AssertionError(found.size() + " of " + kind.getSimpleName());
         }
         return found.getFirst();
+    }
+
+    /** The containers of the jobs that Helm runs at this moment, in their order. */
+    List<Container> jobsAt(String moment) {
+        return of(Job.class).stream()
+                .filter(job -> List.of(job.getMetadata().getAnnotations().getOrDefault("helm.sh/hook", "").split(","))
+                        .contains(moment))
+                .map(job -> job.getSpec().getTemplate().getSpec())
+                .flatMap(pod -> Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()))
+                .toList();
+    }
+
+    Deployment deployment(String name) {
+        return (Deployment) requireNonNull(byName().get("Deployment/" + name));
+    }
+
+    /** What makes the voters' pods the members. */
+    Container settling() {
+        return deployment("synod-members").getSpec().getTemplate().getSpec().getInitContainers().getFirst();
+    }
+
+    PodSpec voter() {
+        return one(StatefulSet.class).getSpec().getTemplate().getSpec();
+    }
+
+    /** The voters' variables that have a plain value. */
+    Map<String, String> settings() {
+        return voter().getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getValue() != null)
+                .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
     }
 
     <T extends HasMetadata> List<T> of(Class<T> kind) {

@@ -1,5 +1,6 @@
 package dev.synod.helm;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -28,7 +29,7 @@ class MetricsTest {
     @Test
     void theDashboardIsTheFile() {
         var file = Chart.text(Chart.FOLDER.resolve("dashboards/synod.json"));
-        var dashboard = manifests.one(ConfigMap.class);
+        var dashboard = (ConfigMap) requireNonNull(manifests.byName().get("ConfigMap/synod-dashboard"));
 
         assertThat(dashboard.getMetadata().getLabels()).containsEntry("grafana_dashboard", "1");
         assertThat(dashboard.getData().get("synod.json")).isEqualToIgnoringWhitespace(file).contains("synod_");

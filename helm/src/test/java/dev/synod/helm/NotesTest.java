@@ -57,11 +57,11 @@ class NotesTest {
     @Test
     void theManualsSecureInstallRendersAndAgreesWithThem(@TempDir Path directory) {
         var page = Chart.text(Path.of("..", "docs", "kubernetes.md"));
-        var values = page.substring(page.indexOf("```yaml\ntls:") + "```yaml\n".length()).split("```", 2)[0];
+        var values = page.substring(page.indexOf("# values.yaml\n")).split("```", 2)[0];
         Chart.write(directory.resolve("manual.yaml"), values);
         var scenario = directory.resolve("manual").toString();
 
-        assertThat(Chart.rendered(scenario)).contains("kind: Certificate", "kind: NetworkPolicy", "synod-callers");
+        assertThat(Chart.rendered(scenario)).contains("synod-peer-0", "kind: NetworkPolicy", "synod-callers");
         assertThat(variables(scenario)).allSatisfy(variable -> assertThat(page).contains(variable.getName()));
     }
 

@@ -3,9 +3,6 @@ package dev.synod.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -20,7 +17,17 @@ class RefusalsTest {
             voters.count=1 | voters.count is 1 | voters.alone=true
             voters.before=7 | shrinks from 7 to 3, below the majority | set it to 5 first
             voters.stopped=true voters.before=5 | nobody is there to agree | Leave it at 5
-            voters.founders=5 | would begin without a majority | Leave out voters.founders
+            voters.repair=true voters.before=5 | voters.repair is true | Repair first
+            settings.synod\\.cluster\\.id=two | settings has synod.cluster.id | Use clusterId
+            backup.schedule=@daily | backup.schedule is set | set backup.claim
+            restore.claim=a | would begin empty | Set restore.file
+            restore.file=a | needs an id that no earlier one had | Set clusterId
+            restore.file=a clusterId=b storage.journal=database storage.database.url=a storage.database.secret=b \
+             | a restore writes to volumes | Set storage.journal to disk
+            security.serviceAccounts.enabled=true | nothing gives them rights | List their subjects
+            sidecars.enabled=true | can read its certificate | in sidecars.namespaces
+            sidecars.enabled=true sidecars.namespaces[0]=a sidecars.webhook.secret=a \
+             | would trust no webhook | Set it to the certificate
             image.tag=latest | image.tag is latest | Name one
             storage.journal=none | breaks the promises of all | Set it to disk
             storage.journal=none voters.count=1 voters.alone=true | lost with the pod | storage.mayBeLost=true
@@ -37,7 +44,7 @@ class RefusalsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = ROWS)
     void eachIsASentenceWithItsRemedy(String values, String why, String remedy) {
-        assertThatThrownBy(() -> Chart.rendered("three-voters", values(values)))
+        assertThatThrownBy(() -> Chart.rendered("three-voters", Chart.values(values)))
                 .message()
                 .contains(why, remedy);
     }
@@ -46,11 +53,24 @@ class RefusalsTest {
     @Test
     void anEvenNumberOfVotersAndAnUnknownValueAreRefusedByTheSchema() {
         for (var wrong : new String[] {"voters.count=4", "voters.cuont=3", "storage.journal=tape", "image.tag=1"}) {
-            assertThatThrownBy(() -> Chart.rendered("three-voters", values(wrong)))
+            assertThatThrownBy(() -> Chart.rendered("three-voters", Chart.values(wrong)))
                     .as(wrong)
                     .message()
                     .contains("values don't meet the specifications of the schema");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tls.source=cert-manager,tls.issuer.name=a     | tls.source=secrets
+            sidecars.enabled=true,sidecars.namespaces={a} | sidecars.webhook.secret
+            """)
+    void whatNeedsCertManagerIsRefusedWithoutIt(String values, String remedy) throws Exception {
+        var helm = new Program("helm");
+        var command = "template synod --api-versions=apps/v1/StatefulSet --set=security.open=true," + values;
+
+        assertThat(helm.refusal(command.split(" "))).contains("not installed", remedy);
+        assertThat(helm.run((command + " --api-versions=cert-manager.io/v1").split(" "))).contains("kind: Certificate");
     }
 
     @Test
@@ -60,18 +80,14 @@ class RefusalsTest {
         Pattern.compile("fail (?:\\(printf )?\"([^\"]+)\"").matcher(refusals).results().forEach(match ->
                 sentences.add(match.group(1)));
         sentences.removeIf(sentence -> sentence.contains("an even number")); // the schema is first
-        sentences.removeIf(sentence -> sentence.contains("this cluster began with")); // needs a cluster: ScalingTest
+        // These need a cluster: UpgradesTest.
+        sentences.removeIf(Pattern.compile("still there|does not vote|^(tls|storage)\\S+ changes|data here")
+                .asPredicate());
+        sentences.removeIf(sentence -> sentence.contains("not installed")); // these need the program: below
 
         assertThat(sentences).isNotEmpty().allSatisfy(sentence -> assertThat(ROWS.lines()
                         .map(row -> row.split("\\|", -1)[2].strip())
                         .filter(remedy -> sentence.replace("%d", "5").contains(remedy)))
                 .isNotEmpty());
-    }
-
-    private static Map<String, Object> values(String text) {
-        var values = new LinkedHashMap<String, Object>();
-        Arrays.stream(text.strip().split(" +", -1)).forEach(value ->
-                values.put(value.substring(0, value.indexOf('=')), value.substring(value.indexOf('=') + 1)));
-        return values;
     }
 }

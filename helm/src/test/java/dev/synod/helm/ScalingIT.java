@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -60,29 +59,21 @@ class ScalingIT {
         }
     }
 
-    /** What Helm does at an upgrade, in its order: the hook before, the StatefulSet, the hook after. */
+    /** What Helm does at an upgrade, in its order: the hook before, the StatefulSet and its members, the hook after. */
     private Duration upgrade(Pods pods, int voters) {
         long start = System.nanoTime();
-        if (installed > 0) {
-            Cluster.runs(installed, 1);
-        }
         var manifests = pods.manifests(Map.of("voters.count", voters, "voters.alone", voters == 1));
-        hooks(manifests, "pre-upgrade").forEach(pods::run);
+        manifests.jobsAt("pre-upgrade").forEach(pods::run);
         pods.follow(manifests.one(StatefulSet.class));
-        hooks(manifests, "post-upgrade").forEach(pods::run);
+        pods.run(manifests.settling());
+        manifests.jobsAt("post-upgrade").forEach(pods::run);
+        Cluster.runs(manifests);
         installed = voters;
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    private static List<Container> hooks(Manifests manifests, String moment) {
-        return manifests.of(Job.class).stream()
-                .filter(job -> job.getMetadata().getAnnotations().getOrDefault("helm.sh/hook", "").contains(moment))
-                .map(job -> job.getSpec().getTemplate().getSpec().getContainers().getFirst())
-                .toList();
-    }
-
     private static Container tested(Pods pods) {
-        return pods.manifests(Map.of()).one(Pod.class).getSpec().getContainers().getFirst();
+        return pods.manifests(Map.of("voters.count", 5)).one(Pod.class).getSpec().getContainers().getFirst();
     }
 
     /** The pods whose nodes vote. */

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +56,7 @@ class ScenariosTest {
     /** With less than 256 MB, no pod's sidecar could start once the state was large. */
     @Test
     void aSidecarHasHeapForTheLargestState() {
-        assertThat(Manifests.read(Chart.rendered("sidecars")).one(ConfigMap.class).getData().values())
+        assertThat(Webhook.sidecars(Manifests.read(Chart.rendered("sidecars"))).getData().values())
                 .isNotEmpty()
                 .allSatisfy(sidecar -> assertThat(sidecar)
                         .containsIgnoringWhitespaces("MaxRAMPercentage=50", "limits: memory: 512Mi"));
@@ -65,14 +65,14 @@ class ScenariosTest {
     /** A pod of another namespace could copy the sidecar by hand, and set the label. */
     @Test
     void onlyTheNamespacesThatMayHaveSidecarsReachThePortOfPeers() {
-        var rendered = Chart.rendered("five-voters-secured", Map.of("sidecars.namespaces.team", "shop"));
+        var rendered = Chart.rendered("five-voters-secured", Map.of("sidecars.namespaces[0]", "till"));
 
         assertThat(Manifests.read(rendered).one(NetworkPolicy.class).getSpec().getIngress())
                 .filteredOn(rule -> "peers".equals(rule.getPorts().getFirst().getPort().getStrVal()))
                 .flatExtracting(NetworkPolicyIngressRule::getFrom)
                 .filteredOn(peer -> peer.getNamespaceSelector() != null)
-                .extracting(peer -> peer.getNamespaceSelector().getMatchLabels())
-                .containsExactly(Map.of("team", "shop"));
+                .extracting(peer -> peer.getNamespaceSelector().getMatchExpressions().getFirst().getValues())
+                .containsExactly(List.of("till"));
     }
 
     /** Another renderer, where a machine has one: the chart must look the same to both. */

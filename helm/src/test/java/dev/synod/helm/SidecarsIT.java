@@ -1,7 +1,6 @@
 package dev.synod.helm;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.marcnuri.helm.Helm;
 import io.fabric8.certmanager.api.model.v1.Certificate;
@@ -10,7 +9,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -23,7 +21,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 class SidecarsIT {
 
     private static final String INIT_CONTAINERS = "object/spec/initContainers";
+    private static final String SIDECARS = "sidecars.enabled=true sidecars.namespaces[0]=shop";
     private static final Pattern TEMPLATE = Pattern.compile("(?s)```yaml\n(\\{\\{- \\$synod .*?)```");
 
     private Webhook webhook;
@@ -65,7 +63,7 @@ class SidecarsIT {
 
         assertThat(byWebhook.getInitContainers()).hasSize(1).isEqualTo(byTemplate.getInitContainers());
         assertThat(byWebhook.getVolumes())
-                .hasSize(3)
+                .hasSize(4)
                 .containsAll(byTemplate.getVolumes())
                 .containsAll(before.getVolumes());
         var till = byWebhook.getContainers().getFirst();
@@ -90,7 +88,7 @@ class SidecarsIT {
                 .withNamespace("shop")
                 .set("synod.sidecars.enabled", false)
                 .call();
-        return Manifests.read(release).one(Deployment.class).getSpec().getTemplate().getSpec();
+        return Manifests.read(release).deployment("till").getSpec().getTemplate().getSpec();
     }
 
     @Test
@@ -192,12 +190,7 @@ class SidecarsIT {
 
     @Test
     void aWebhookWithAGivenCertificateNeedsNoCertManager() {
-        var values = new TreeMap<String, Object>(Map.of("sidecars.enabled", true, "sidecars.webhook.secret", "given"));
-        assertThatThrownBy(() -> Chart.rendered("three-voters", values))
-                .message()
-                .contains("the API server would trust no webhook", "Set it to");
-
-        values.put("sidecars.webhook.authority", "signed");
+        var values = Chart.values(SIDECARS + " sidecars.webhook.secret=given sidecars.webhook.authority=signed");
         var release = Manifests.read(Chart.rendered("three-voters", values));
 
         var asked = release.one(MutatingWebhookConfiguration.class).getWebhooks().getFirst().getClientConfig();
@@ -208,7 +201,7 @@ class SidecarsIT {
     /** Or an outage of the cluster would keep applications from starting. */
     @Test
     void itAnswersItsProbesWhileTheClusterIsAway() throws Exception {
-        var release = Manifests.read(Chart.rendered("three-voters", Map.of("sidecars.enabled", true)));
+        var release = Manifests.read(Chart.rendered("three-voters", Chart.values(SIDECARS)));
         var sidecar = Webhook.sidecars(release).getData().get("shop.synod.yaml");
         var container = Serialization.unmarshal(sidecar, PodSpec.class).getInitContainers().getFirst();
         var server = Server.prepared(container.getArgs().toArray(String[]::new));

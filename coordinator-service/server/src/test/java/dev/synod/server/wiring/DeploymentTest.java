@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerProperties;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -38,6 +39,7 @@ class DeploymentTest {
             "synod", SynodServerProperties.class,
             "server", ServerProperties.class,
             "management.server", ManagementServerProperties.class,
+            "spring.security.oauth2.resourceserver", OAuth2ResourceServerProperties.class,
             "spring.ssl", SslProperties.class);
 
     /** What the image's command and the chart read themselves. */
