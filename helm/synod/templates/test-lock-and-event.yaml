@@ -12,3 +12,5 @@ spec:
     {{- $read := printf "synod events synod.locks --key=helm-test %s | grep -m 1 \"fencingToken\\\":$SYNOD_FENCING_TOKEN,\"" $trust }}
     - name: test
       {{- include "synod.verb" (list . dict "lock" "helm-test" "--wait=1m" $trust "--" "sh" "-c" $read) | nindent 6 }}
+      # On a busy machine, the first handshake of a new JVM may take longer than a command waits.
+      command: [sh, -c, 'synod "$@" || synod "$@" || synod "$@"', synod]

@@ -229,6 +229,8 @@ spec:
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
         - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
+      # On a busy machine, the first handshake of a new JVM may take longer than a command waits.
+      command: [sh, -c, 'synod "$@" || synod "$@" || synod "$@"', synod]
 ---
 # Source: synod/templates/members.yaml
 # Makes the voters' pods the members, and then rests. A hook cannot do that: with --wait, Helm first waits for pods that

@@ -149,6 +149,8 @@ spec:
       terminationMessagePolicy: FallbackToLogsOnError
       volumeMounts:
         - {name: tmp, mountPath: /tmp}
+      # On a busy machine, the first handshake of a new JVM may take longer than a command waits.
+      command: [sh, -c, 'synod "$@" || synod "$@" || synod "$@"', synod]
 ---
 # Source: synod/templates/statefulset.yaml
 # The voters. A pod's name gives its node's id, address and volume, and these never change.
