@@ -1,5 +1,6 @@
 package dev.synod.server.transport;
 
+import dev.synod.client.Backoff;
 import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.transport.tls.Certificates;
@@ -272,11 +273,10 @@ final class PeerConnection implements OutgoingStream.Events {
      */
     static final class ReconnectDelay {
 
-        private static final Duration SHORTEST = Duration.ofMillis(20);
-        private static final Duration LONGEST = Duration.ofMillis(500);
+        private static final Backoff PAUSES = new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
 
         private final LongUnaryOperator below;
-        private Duration next = Duration.ZERO;
+        private int attempts;
 
         /** @param below returns a random number from 0 to its argument, exclusive */
         ReconnectDelay(LongUnaryOperator below) {
@@ -284,18 +284,14 @@ final class PeerConnection implements OutgoingStream.Events {
         }
 
         Duration next() {
-            long nanos = next.toNanos();
-            Duration wait = Duration.ofNanos(nanos / 2 + (nanos == 0 ? 0 : below.applyAsLong(nanos / 2 + 1)));
-            next = next.isZero() ? SHORTEST : next.multipliedBy(2);
-            if (next.compareTo(LONGEST) > 0) {
-                next = LONGEST;
-            }
-            return wait;
+            long half = attempts == 0 ? 0 : PAUSES.after(attempts).toNanos() / 2;
+            attempts++;
+            return Duration.ofNanos(half + below.applyAsLong(half + 1));
         }
 
         /** Starts again without a delay, because the peer was available. */
         void reset() {
-            next = Duration.ZERO;
+            attempts = 0;
         }
     }
 }
