@@ -23,6 +23,7 @@ class ActiveSession {
     private final Timers timers;
     private final LateRequests late = new LateRequests();
     private final SessionClock clock = new SessionClock();
+    private final PublishLanes lanes = new PublishLanes();
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
@@ -92,6 +93,10 @@ class ActiveSession {
 
     SessionClock clock() {
         return clock;
+    }
+
+    PublishLanes lanes() {
+        return lanes;
     }
 
     boolean isAlive() {

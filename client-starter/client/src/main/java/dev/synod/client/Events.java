@@ -14,9 +14,22 @@ public interface Events {
      * It does not wait for a transaction, and a rollback does not undo it. One interrupt does not stop the request; the
      * thread keeps its flag.
      *
-     * @throws SynodException.UnknownOutcome if it may have been published or not. Another call may publish it twice
+     * @throws SynodException.UnknownOutcome if it may have been published or not. Another call may publish it twice,
+     *     unless both have an idempotency key
      */
     Event publish(String topic, Publication publication);
+
+    /**
+     * As {@link #publish(String, Publication)}, but a call with the same key returns the first call's event, also in
+     * another process. A topic remembers a key for an hour, or less if the cluster's memory is short.
+     *
+     * @param idempotencyKey 1 to 200 visible ASCII characters
+     * @throws SynodException.Refused with {@code IDEMPOTENCY_KEY_REUSED} if the key was used for another event, and
+     *     with {@code KEY_FORGOTTEN} if its event was stored and is already deleted
+     */
+    default Event publish(String topic, Publication publication, String idempotencyKey) {
+        throw new UnsupportedOperationException(getClass().getName() + " takes no idempotency keys");
+    }
 
     /** The events after a sequence number, oldest first. If there are none, waits for the first one. */
     List<Event> after(String topic, long sequence, Duration wait);

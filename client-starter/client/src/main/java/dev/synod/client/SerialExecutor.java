@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs tasks one after the other in another executor's threads. A task that fails does not stop the next. */
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
 
     private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
 
@@ -15,7 +15,7 @@ final class SerialExecutor implements Executor {
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
     private boolean isRunning;
 
-    SerialExecutor(Executor executor) {
+    public SerialExecutor(Executor executor) {
         this.executor = executor;
     }
 

@@ -8,7 +8,7 @@ import dev.synod.api.event.PublishRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -30,31 +30,48 @@ public final class SessionEvents implements Events {
 
     @Override
     public Event publish(String topic, Publication publication) {
+        return publish(publication, (active, events) -> {
+            var ticket = despiteInterrupt(active.lanes()::take);
+            try {
+                return send(active, topic, () -> client.publishInLane(topic, events, ticket.lane(), ticket.number()));
+            } finally {
+                active.lanes().giveBack(ticket);
+            }
+        });
+    }
+
+    @Override
+    public Event publish(String topic, Publication publication, String idempotencyKey) {
+        return publish(publication, (active, events) ->
+                send(active, topic, () -> client.publishWithTopicKey(topic, events, idempotencyKey)));
+    }
+
+    private Event publish(Publication publication, BiFunction<ActiveSession, List<PublishRequest>, Event> sending) {
         var data = publication.data();
-        var written = new Publication(
-                publication.type(), publication.key(), data == null ? null : json.apply(data));
+        var written = data == null ? null : json.apply(data);
+        Supplier<Event> inSession = () -> {
+            var active = despiteInterrupt(keeper::require);
+            return sending.apply(active, List.of(new PublishRequest(
+                    Optional.of(active.session()),
+                    Optional.of(publication.type()),
+                    publication.key(),
+                    written,
+                    Optional.empty())));
+        };
         try {
-            return publish(despiteInterrupt(keeper::require), topic, written);
+            return inSession.get();
         } catch (SynodException.Refused refused) {
             if (!SessionKeeper.hasEnded(refused)) {
                 throw refused;
             }
             // Nothing was published. The event belongs to this process, not to one session: publish it in the next one.
-            return publish(despiteInterrupt(keeper::require), topic, written);
+            return inSession.get();
         }
     }
 
-    private Event publish(ActiveSession active, String topic, Publication publication) {
-        var request = new PublishRequest(
-                Optional.of(active.session()),
-                Optional.of(publication.type()),
-                publication.key(),
-                publication.data(),
-                Optional.empty());
-        var key = UUID.randomUUID().toString();
+    private Event send(ActiveSession active, String topic, Supplier<List<Event>> request) {
         try {
-            return despiteInterrupt(() -> active.clock().command(() -> client.publish(topic, List.of(request), key)))
-                    .get(0);
+            return despiteInterrupt(() -> active.clock().command(request)).get(0);
         } catch (SynodException.Refused refused) {
             if (SessionKeeper.hasEnded(refused)) {
                 keeper.ended(active);
@@ -71,7 +88,7 @@ public final class SessionEvents implements Events {
 
     /**
      * Tries once more if an interrupt has ended a wait, and keeps the flag. The caller could not repeat a request: it
-     * does not know the key.
+     * does not know its number.
      */
     private static <T> T despiteInterrupt(Supplier<T> request) {
         try {

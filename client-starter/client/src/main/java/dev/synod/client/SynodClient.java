@@ -17,6 +17,8 @@ import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
@@ -87,8 +89,17 @@ public interface SynodClient {
     /** A job's repeatable runs, once it has one and has changed after {@code position}, or after {@code wait}. */
     RepeatableRuns repeatableRuns(String job, long position, Duration wait);
 
-    /** Publishes all events or none. */
+    /** Publishes all events or none. The key belongs to their session. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);
+
+    /** As {@link #publish}, with a key that belongs to the topic, and so outlives the session. */
+    List<Event> publishWithTopicKey(String topic, List<PublishRequest> events, String idempotencyKey);
+
+    /** As {@link #publish}, with a number above all earlier ones in this lane of the session. */
+    List<Event> publishInLane(String topic, List<PublishRequest> events, int lane, long number);
+
+    /** Publishes the next batch of a source, or repeats its last one. It may give up soon: the source asks again. */
+    BatchReceipt publishBatch(String topic, BatchRequest batch);
 
     /** Up to 1,000 events after a sequence number. If there are none, waits for the first, at most {@code wait}. */
     default List<Event> events(String topic, long after, Duration wait) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.Relation;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
@@ -71,6 +72,27 @@ public abstract class EventsContract extends ClientSteps {
             refused(
                     ProblemType.IDEMPOTENCY_KEY_REUSED,
                     () -> client().publish(topic, List.of(request(session, "other")), "key"));
+        }
+
+        @Test
+        void aLaneAnswersItsLastRequestAgainAndRefusesAnOlderOne() {
+            var once = List.of(request(session("a"), "one"));
+
+            var first = client().publishInLane(topic, once, 3, 7).get(0);
+
+            assertThat(client().publishInLane(topic, once, 3, 7).get(0).id()).isEqualTo(first.id());
+            refused(ProblemType.KEY_FORGOTTEN, () -> client().publishInLane(topic, once, 3, 6));
+        }
+
+        @Test
+        void aKeyOfTheTopicAndABatchOutliveTheirSession() {
+            var items = List.of(BatchRequest.Item.of("two", Optional.empty(), new RawValue("[1.10]")));
+            for (var session : List.of(session("a"), session("b"))) {
+                client().publishWithTopicKey(topic, List.of(request(session, "one")), "key");
+                client().publishBatch(topic, BatchRequest.of(session, "outbox", 1, "mark", items));
+            }
+
+            assertThat(client().events(topic, 0, Duration.ZERO)).extracting(Event::type).containsExactly("one", "two");
         }
 
         @Test

@@ -19,6 +19,8 @@ import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
@@ -288,6 +290,21 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Event> publishWithTopicKey(String topic, List<PublishRequest> events, String idempotencyKey) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Event> publishInLane(String topic, List<PublishRequest> events, int lane, long number) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public BatchReceipt publishBatch(String topic, BatchRequest batch) {
         throw new UnsupportedOperationException();
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,9 +27,9 @@ class SessionEventsTest {
     private final HandTimers timers = new HandTimers();
     private final ScriptedClient client = new ScriptedClient() {
         @Override
-        public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
+        public List<Event> publishInLane(String topic, List<PublishRequest> events, int lane, long number) {
             sessions.add(events.get(0).session().orElseThrow());
-            keys.add(idempotencyKey);
+            keys.add(lane + ":" + number);
             whileSending.run();
             throw answers.remove();
         }
@@ -59,6 +60,20 @@ class SessionEventsTest {
         assertThatThrownBy(this::publish).isSameAs(second);
 
         assertThat(sessions).containsExactly("s1", "s2");
+    }
+
+    @Test
+    void eachCallTakesTheLowestFreeLaneAndAHigherNumber() {
+        IntStream.range(0, 3).forEach(n -> answers.add(new SynodException.UnknownOutcome("no answer")));
+        whileSending = () -> {
+            whileSending = () -> {};
+            assertThatThrownBy(this::publish).isInstanceOf(SynodException.UnknownOutcome.class);
+        };
+
+        assertThatThrownBy(this::publish).isInstanceOf(SynodException.UnknownOutcome.class);
+        assertThatThrownBy(this::publish).isInstanceOf(SynodException.UnknownOutcome.class);
+
+        assertThat(keys).containsExactly("0:1", "1:2", "0:3");
     }
 
     /** The key of the first attempt has ended with its session, so Synod would not recognize the event. */

@@ -23,6 +23,8 @@ import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
@@ -269,9 +271,30 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public List<Event> publish(String topic, List<PublishRequest> drafts, String idempotencyKey) {
-        var published = new PublishedEvents(
-                PublishedEvents.Form.ARRAY, List.copyOf(drafts), Optional.of(idempotencyKey), List.of());
+        return publish(topic, published(drafts, Optional.of(idempotencyKey)));
+    }
+
+    @Override
+    public List<Event> publishWithTopicKey(String topic, List<PublishRequest> drafts, String idempotencyKey) {
+        return publish(topic, published(drafts, Optional.of(idempotencyKey)).withKeyOfTopic());
+    }
+
+    @Override
+    public List<Event> publishInLane(String topic, List<PublishRequest> drafts, int lane, long number) {
+        return publish(topic, published(drafts, Optional.empty()).inLane(lane, number));
+    }
+
+    private static PublishedEvents published(List<PublishRequest> drafts, Optional<String> key) {
+        return new PublishedEvents(PublishedEvents.Form.ARRAY, List.copyOf(drafts), key, List.of());
+    }
+
+    private List<Event> publish(String topic, PublishedEvents published) {
         return call(context -> events.publish(topic, published, context).await());
+    }
+
+    @Override
+    public BatchReceipt publishBatch(String topic, BatchRequest batch) {
+        return call(context -> events.publishBatch(topic, batch, context).await());
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Publishes the method's return value as an event, after its transaction has committed.
+ * Publishes the method's return value as an event, exactly if its transaction commits.
  *
  * <pre>{@code
  * @Transactional
@@ -18,30 +18,25 @@ import org.springframework.aot.hint.annotation.Reflective;
  * public OrderPlaced place(String order, long cents) { ... }
  * }</pre>
  *
- * <p>Without a transaction, the event is published when the method has returned. Nothing is published if the method
- * throws, or returns null or an empty {@link Optional}. The value of a stage or a future is published when that
- * completes. Each element of a {@code Mono}, a {@code Flux} or another publisher is published before the subscriber
- * gets it. Of Kotlin's {@code Result}, only the value of a success is published.
+ * <p>A JDBC or JPA transaction writes the event to the table {@code synod_outbox} just before its commit. The value is
+ * written as JSON then, so an entity has its new version. If Synod would refuse the event, the commit fails. After the
+ * commit, the caller waits until the event is stored, for at most {@code synod.client.outbox.wait-at-most}, and gets no
+ * exception: a relay sends what is left. Within a topic, events keep the order in which their methods returned.
  *
- * <p>The events of a transaction are published in the order in which their methods returned, and before Spring calls
- * the transaction's other listeners. The transaction keeps its database connection meanwhile. With
- * {@code @EnableTransactionManagement(mode = ASPECTJ)}, the method's own listeners are called first.
+ * <p>Nothing is published if the method throws, or returns null or an empty {@link Optional}. The value of a stage or a
+ * future is published when that completes, and so is each element of a {@code Mono}, a {@code Flux} or another
+ * publisher. Of Kotlin's {@code Result}, only the value of a success is published. The key is computed as soon as the
+ * value is there.
+ *
+ * <p>Without a transaction, the event is published when the method has returned. In one that is read-only, or of JTA,
+ * R2DBC or MongoDB, it is published after the commit. These events have no outbox: if publishing fails, the caller gets
+ * the {@link SynodException}, and the work is not undone. After a reactive transaction, the failure is logged instead.
+ * Once publishing has begun, a cancellation or an interrupt does not stop it. A publisher that is cancelled after its
+ * work and before the request has no event, so put this annotation and {@code @Transactional} on one method.
  *
  * <p>A reactive transaction is seen only if the method itself is reactive. A blocking method in it publishes at once,
  * even if the transaction is then rolled back. Transactions that Spring does not manage are not seen, nor those of
  * Kafka, JMS or RabbitMQ alone.
- *
- * <p>The key is computed as soon as the value is there. The value is written as JSON after the commit: an entity then
- * has its new version, and all later changes of the transaction.
- *
- * <p>If publishing fails, the caller gets the {@link SynodException}, but the method's work is not undone. After a
- * reactive transaction, the failure is logged instead. Once publishing has begun, a cancellation or an interrupt does
- * not stop it. If Synod cannot be reached, each call waits for 10 seconds, and so does its database connection.
- *
- * <p>It does not protect against a missing event: if the instance dies after the commit and before the event is
- * published, nobody publishes it. Nor is there an event if a publisher is cancelled after its work and before the
- * request, as during the commit of a {@code @Transactional} method that it calls: put both annotations on one method.
- * An event that must never be missing has to be stored in the same transaction first (outbox table).
  */
 @Documented
 @Reflective(MethodHints.class)

@@ -20,6 +20,8 @@ import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
+import dev.synod.api.event.BatchReceipt;
+import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.Cursor;
 import dev.synod.api.event.CursorList;
 import dev.synod.api.event.CursorRequest;
@@ -47,6 +49,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private static final Duration OPENING = Duration.ofSeconds(2);
     private static final Duration MOVING = Duration.ofMillis(500);
+    private static final Duration OF_BATCH = Duration.ofMillis(100);
     private static final int USUAL_PAGE = 100;
     private static final long PAGE_CHARACTERS = 2_000_000;
 
@@ -233,6 +236,25 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
         return List.of(json.read(answer, Event[].class));
     }
 
+    @Override
+    public List<Event> publishWithTopicKey(String topic, List<PublishRequest> events, String idempotencyKey) {
+        var answer = post("/v1/topics/{topic}/events?keyScope=topic", events, Optional.of(idempotencyKey), topic);
+        return List.of(json.read(answer, Event[].class));
+    }
+
+    @Override
+    public List<Event> publishInLane(String topic, List<PublishRequest> events, int lane, long number) {
+        var path = "/v1/topics/{topic}/events?lane={lane}&number={number}";
+        return List.of(json.read(post(path, events, Optional.empty(), topic, lane, number), Event[].class));
+    }
+
+    /** Retries for a short time only: the threads that wait for the batch have database connections. */
+    @Override
+    public BatchReceipt publishBatch(String topic, BatchRequest batch) {
+        var request = postRequest("/v1/topics/{topic}/batches", batch, Optional.empty(), topic);
+        return json.read(endpoints.settle(request.withPatienceAtMost(OF_BATCH)), BatchReceipt.class);
+    }
+
     /** Asks for more than 100 events only after a page of small ones: an answer is in memory several times. */
     @Override
     public List<Event> events(String topic, long after, Duration wait) {
@@ -336,7 +358,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     private HttpAnswer post(String path, Object body, Optional<String> key, Object... variables) {
-        return endpoints.settle(new ApiRequest(
+        return endpoints.settle(postRequest(path, body, key, variables));
+    }
+
+    private ApiRequest postRequest(String path, Object body, Optional<String> key, Object... variables) {
+        return new ApiRequest(
                 Method.POST,
                 path,
                 List.of(variables),
@@ -344,7 +370,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                 key,
                 Duration.ZERO,
                 settings.answerTimeout(),
-                settings.patience()));
+                settings.patience());
     }
 
     /** A request without a body. */

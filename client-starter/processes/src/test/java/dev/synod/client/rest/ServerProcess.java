@@ -95,12 +95,12 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** SIGSTOP: it is there, and says nothing. */
-    void pause() {
+    public void pause() {
         signal("STOP");
     }
 
     /** SIGCONT. */
-    void resume() {
+    public void resume() {
         signal("CONT");
     }
 

@@ -17,6 +17,7 @@ import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.RunningCalls;
 import dev.synod.spring.event.CausalEventGuardFactory;
+import dev.synod.spring.event.EventOutbox;
 import dev.synod.spring.job.LeaderJobs;
 import dev.synod.spring.job.OncePerClusterGuardFactory;
 import dev.synod.spring.job.ScheduledRunGuard;
@@ -80,7 +81,8 @@ public final class SynodAdvisors {
                 ClusterConcurrencyLimit.class,
                 new GuardInterceptor(new ClusterConcurrencyLimitGuardFactory(context)),
                 CausalEvent.class,
-                new GuardInterceptor(new CausalEventGuardFactory(ports.events(), ports.threads(), texts)));
+                new GuardInterceptor(
+                        new CausalEventGuardFactory(ports.events(), ports.outbox(), ports.threads(), texts)));
     }
 
     /**
@@ -94,6 +96,7 @@ public final class SynodAdvisors {
             Supplier<Locks> locks,
             Supplier<Runs> runs,
             Supplier<Events> events,
+            Supplier<EventOutbox> outbox,
             Supplier<SynodClient> client,
             Supplier<SynodSession> session,
             Supplier<Timers> timers,

@@ -43,7 +43,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.util.ClassUtils;
 
 /** Configures fencing in the application's database, if it has one. */
 @AutoConfiguration(
@@ -105,17 +104,14 @@ public final class SynodFenceAutoConfiguration {
         return new TableInitializer(dataSource, schema, properties.initialize(), "fence");
     }
 
-    /** Leaves a needless initializer out: it connects at the start, and each {@code JdbcTemplate} depends on it. */
+    /** Leaves a needless initializer out. */
     static final class MayCreateTable implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
             var binder = Binder.get(context.getEnvironment());
-            return switch (binder.bindOrCreate("synod.client.fence", SynodFenceProperties.class).initialize()) {
-                case ALWAYS -> true;
-                case EMBEDDED -> ClassUtils.isPresent("org.h2.Driver", context.getClassLoader()); // the only script
-                case NEVER -> false;
-            };
+            var mode = binder.bindOrCreate("synod.client.fence", SynodFenceProperties.class).initialize();
+            return TableInitializer.mayCreate(mode, context.getClassLoader());
         }
     }
 

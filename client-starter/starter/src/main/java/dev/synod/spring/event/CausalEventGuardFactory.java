@@ -31,11 +31,14 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
     private static final int LONGEST_TYPE = 200;
 
     private final Supplier<Events> events;
+    private final Supplier<EventOutbox> outbox;
     private final Executor threads;
     private final AnnotationTexts texts;
 
-    public CausalEventGuardFactory(Supplier<Events> events, Executor threads, AnnotationTexts texts) {
+    public CausalEventGuardFactory(
+            Supplier<Events> events, Supplier<EventOutbox> outbox, Executor threads, AnnotationTexts texts) {
         this.events = events;
+        this.outbox = outbox;
         this.threads = threads;
         this.texts = texts;
     }
@@ -63,8 +66,11 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
         }
         var topic = texts.name(annotation.topic(), method);
         AnnotationTexts.requireNotReserved(topic.toString(), method);
+        var used = outbox.get();
+        used.use();
         var publishing = new ResultPublisher(
                 events,
+                used,
                 topic,
                 type.isEmpty() ? method.getName() : type,
                 annotation.key().isEmpty()
@@ -83,8 +89,8 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
             throw new MisusedAnnotationException(
                     method,
                     "is @CausalEvent but returns nothing, so there is nothing to publish",
-                    "Return the event's data, or publish the event with the bean dev.synod.client.Events."
-                            + " That bean does not wait for a commit.");
+                    "Return the event's data, or publish it with the bean dev.synod.spring.outbox.Outbox."
+                            + " The bean dev.synod.client.Events publishes at once, without waiting for a commit.");
         }
     }
 

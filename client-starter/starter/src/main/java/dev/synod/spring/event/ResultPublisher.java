@@ -19,7 +19,8 @@ import org.springframework.beans.DirectFieldAccessor;
  * @param topic uses the arguments
  * @param key uses the arguments and the result
  */
-record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type, Optional<NameTemplate> key) {
+record ResultPublisher(
+        Supplier<Events> events, EventOutbox outbox, NameTemplate topic, String type, Optional<NameTemplate> key) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResultPublisher.class);
 
@@ -72,6 +73,9 @@ record ResultPublisher(Supplier<Events> events, NameTemplate topic, String type,
         }
 
         private void publishAfterCommit(Publication publication) {
+            if (how.outbox().add(topic, publication)) {
+                return;
+            }
             var known = CausalContextHolder.current(); // a listener's context ends before its transaction
             TransactionEnd.afterCommit(new Runnable() {
                 @Override

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
@@ -16,6 +17,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.MetaDataAccessException;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.ThrowingConsumer;
 
 /** Creates one of Synod's tables if it is missing. Does nothing in a database for which there is no script. */
@@ -25,7 +27,7 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
 
     private final TableSchema schema;
 
-    /** @param folder the scripts' folder: {@code fence} or {@code listener} */
+    /** @param folder the scripts' folder: {@code fence}, {@code listener} or {@code outbox} */
     public TableInitializer(DataSource dataSource, DatabaseInitializationMode mode, String folder) {
         this(dataSource, TableSchema.DEFAULT, mode, folder);
     }
@@ -35,6 +37,15 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
             DataSource dataSource, TableSchema schema, DatabaseInitializationMode mode, String folder) {
         super(dataSource, settings(dataSource, mode, folder));
         this.schema = schema;
+    }
+
+    /** Whether an initializer is of any use. It connects at the start, and each {@code JdbcTemplate} depends on it. */
+    public static boolean mayCreate(DatabaseInitializationMode mode, @Nullable ClassLoader loader) {
+        return switch (mode) {
+            case ALWAYS -> true;
+            case EMBEDDED -> ClassUtils.isPresent("org.h2.Driver", loader); // the only script
+            case NEVER -> false;
+        };
     }
 
     /** The scripts name no schema, since users copy them into their migrations. */

@@ -11,6 +11,7 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /** Wraps the starter's own beans in observed ones. The application's beans are left unchanged. */
@@ -50,11 +51,20 @@ record ObservedBeans(Observations observations) implements BeanPostProcessor {
 
         @Override
         public Event publish(String topic, Publication publication) {
+            return observed(topic, publication, () -> events.publish(topic, publication));
+        }
+
+        @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            return observed(topic, publication, () -> events.publish(topic, publication, idempotencyKey));
+        }
+
+        private Event observed(String topic, Publication publication, Supplier<Event> publishing) {
             var about = observations.of(SynodObservation.PUBLICATION)
                     .with(SynodKey.TYPE, publication.type())
                     .with(SynodKey.NAME, topic);
             return observations.observe(about, context -> {
-                var published = events.publish(topic, publication);
+                var published = publishing.get();
                 context.with(SynodKey.EVENT, published.id()).with(SynodOutcome.PUBLISHED);
                 return published;
             });

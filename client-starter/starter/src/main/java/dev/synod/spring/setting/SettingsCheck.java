@@ -8,6 +8,7 @@ import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.context.SynodContextProperties;
 import dev.synod.spring.listener.SynodListenerProperties;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,11 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             "schema", String.class,
             "fence.filter", boolean.class,
             "fence.initialize", String.class,
-            "cursor.initialize", String.class);
+            "cursor.initialize", String.class,
+            "outbox.enabled", boolean.class,
+            "outbox.initialize", String.class,
+            "outbox.wait-at-most", Duration.class,
+            "outbox.relay-interval", Duration.class);
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {

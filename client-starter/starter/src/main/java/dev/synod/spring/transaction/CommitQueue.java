@@ -82,10 +82,14 @@ public final class CommitQueue implements Runnable {
         if (!isPending) {
             return List.of();
         }
-        var tasks = List.copyOf(waiting);
-        waiting.clear();
         isCommitted = committed;
         isPending = false;
+        return takeWaiting();
+    }
+
+    synchronized List<Runnable> takeWaiting() {
+        var tasks = List.copyOf(waiting);
+        waiting.clear();
         return tasks;
     }
 

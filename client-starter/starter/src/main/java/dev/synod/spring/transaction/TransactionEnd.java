@@ -1,7 +1,10 @@
 package dev.synod.spring.transaction;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ClassUtils;
 
@@ -13,6 +16,8 @@ import org.springframework.util.ClassUtils;
  * <p>After a commit, the events are published first, then the application's own listeners run, and then the leases end.
  */
 public final class TransactionEnd {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
 
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronization",
@@ -84,6 +89,26 @@ public final class TransactionEnd {
             requireKnown();
             task.run();
         }
+    }
+
+    /**
+     * Runs the tasks that wait for this thread's commit now, before it. For an outbox: the tasks are events, which then
+     * commit with the transaction.
+     */
+    public static void runTasksEarly() {
+        TransactionTasks.find().ifPresent(TransactionTasks::runEarly);
+    }
+
+    /** Whether the tasks of this thread's transaction run, or have run, after its commit. */
+    public static boolean hasCommitted() {
+        return !isPending() || TransactionTasks.find().filter(TransactionTasks::isCommitted).isPresent();
+    }
+
+    /** No exception: a listener that catches the duplicate key of a repeated event would never get past it. */
+    public static void warnOfSilentRollback(List<?> events) {
+        LOG.warn("PostgreSQL has rolled a transaction back, because a statement failed and its exception was"
+                + " caught. Its tasks do not count as done, and its events are not published: {}. Avoid the error,"
+                + " for example with 'on conflict do nothing', or roll back to a savepoint", events);
     }
 
     /** The end of this thread's transaction, for work that ends in other threads. Complete if none is pending. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -59,14 +60,34 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     /** The tasks of the current transaction. */
     static TransactionTasks current() {
+        return find().orElseGet(() -> {
+            var tasks = new TransactionTasks();
+            TransactionSynchronizationManager.registerSynchronization(tasks);
+            return tasks;
+        });
+    }
+
+    /** Empty if nothing waits for the current transaction. */
+    static Optional<TransactionTasks> find() {
         for (var listener : TransactionSynchronizationManager.getSynchronizations()) {
             if (listener instanceof TransactionTasks tasks) {
-                return tasks;
+                return Optional.of(tasks);
             }
         }
-        var tasks = new TransactionTasks();
-        TransactionSynchronizationManager.registerSynchronization(tasks);
-        return tasks;
+        return Optional.empty();
+    }
+
+    boolean isCommitted() {
+        return isCommitted;
+    }
+
+    /** A queue stays for the tasks that come later. */
+    void runEarly() {
+        var tasks = List.copyOf(afterCommit);
+        afterCommit.removeIf(task -> !(task instanceof CommitQueue));
+        for (var task : tasks) {
+            (task instanceof CommitQueue queue ? queue.takeWaiting() : List.of(task)).forEach(Runnable::run);
+        }
     }
 
     void afterCommit(Runnable task) {
@@ -142,10 +163,7 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
     public void afterCommit() {
         isAborted = silentRollback.getAsBoolean();
         if (isAborted) {
-            // No exception: a listener that catches the duplicate key of a repeated event would never get past it.
-            LOG.warn("PostgreSQL has rolled a transaction back, because a statement failed and its exception was"
-                    + " caught. Its tasks do not count as done, and its events are not published: {}. Avoid the error,"
-                    + " for example with 'on conflict do nothing', or roll back to a savepoint", afterCommit);
+            TransactionEnd.warnOfSilentRollback(afterCommit);
         } else {
             publish();
         }

@@ -1,0 +1,229 @@
+package dev.synod.spring.outbox;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.synod.api.clock.CausalContext;
+import dev.synod.spring.fence.TableSchema;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+
+/**
+ * The tables {@code synod_outbox} and {@code synod_outbox_topic} in one database: PostgreSQL, H2, MySQL or MariaDB.
+ * There is a bean for the primary {@code DataSource}. Define one for each other database whose transactions have
+ * events, also for each target of a routing {@code DataSource}.
+ */
+public final class OutboxTable {
+
+    static final String TABLE = "synod_outbox";
+
+    private static final Set<String> LIKE_MYSQL = Set.of("mysql", "mariadb");
+    private static final Set<String> OTHERS = Set.of("postgresql", "h2");
+    private static final String HEAD = "source, batch_number, mark, batch_rows, sent_rows, context";
+
+    private final DataSource dataSource;
+    private final TableSchema schema;
+    private final String rows;
+    private final String heads;
+
+    public OutboxTable(DataSource dataSource) {
+        this(dataSource, TableSchema.DEFAULT);
+    }
+
+    public OutboxTable(DataSource dataSource, TableSchema schema) {
+        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+        this.schema = schema;
+        rows = schema.qualify(TABLE);
+        heads = schema.qualify(TABLE + "_topic");
+    }
+
+    DataSource dataSource() {
+        return dataSource;
+    }
+
+    String schemaName() {
+        return schema.nameIn(dataSource);
+    }
+
+    static boolean isSupported(Connection connection) throws SQLException {
+        return LIKE_MYSQL.contains(product(connection)) || OTHERS.contains(product(connection));
+    }
+
+    private static String product(Connection connection) throws SQLException {
+        return connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
+    }
+
+    /** Throws if a table or a column is missing. */
+    void probe(Connection connection) throws SQLException {
+        var columns = "id, topic, tag, event_count, size, events, context, created_at";
+        query(connection, "select " + columns + " from " + rows + " where 1 = 0", none -> true);
+        query(connection, "select topic, " + HEAD + " from " + heads + " where 1 = 0", none -> true);
+    }
+
+    void insert(Connection connection, List<OutboxRow> written) throws SQLException {
+        try (var insert = connection.prepareStatement("insert into " + rows
+                + " (topic, tag, event_count, size, events, context) values (?, ?, ?, ?, ?, ?)")) {
+            for (var row : written) {
+                insert.setString(1, row.topic());
+                insert.setLong(2, row.tag());
+                insert.setInt(3, row.events().size());
+                insert.setInt(4, row.size());
+                insert.setString(5, OutboxEvent.text(row.events()));
+                insert.setString(6, row.context().toString());
+                insert.addBatch();
+            }
+            insert.executeBatch();
+        }
+    }
+
+    /** A topic's first rows. */
+    List<OutboxRow.Entry> list(Connection connection, String topic, int limit) throws SQLException {
+        var sql = "select id, tag, event_count, size from " + rows + whereTopic(topic) + " order by id limit " + limit;
+        return query(connection, sql, row ->
+                new OutboxRow.Entry(new OutboxRow.Id(row.getLong(1), row.getLong(2)), row.getInt(3), row.getInt(4)));
+    }
+
+    /** Those of these rows that exist. */
+    List<OutboxRow> load(Connection connection, String topic, List<OutboxRow.Id> ids) throws SQLException {
+        return query(connection, "select tag, events, context from " + rows + where(topic, ids), row -> new OutboxRow(
+                topic, row.getLong(1), OutboxEvent.parse(row.getString(2)), CausalContext.parse(row.getString(3))));
+    }
+
+    /** MySQL would scan a small table, and wait for the rows of transactions that have not committed. */
+    void delete(Connection connection, String topic, List<OutboxRow.Id> ids) throws SQLException {
+        if (ids.isEmpty()) {
+            return;
+        }
+        var delete = LIKE_MYSQL.contains(product(connection))
+                ? "delete " + rows + " from " + rows + " force index (primary)"
+                : "delete from " + rows;
+        try (var statement = connection.createStatement()) {
+            statement.executeUpdate(delete + where(topic, ids));
+        }
+    }
+
+    /**
+     * Statements that search {@code synod_outbox} are not prepared. PostgreSQL would keep the plan that it made while
+     * the table was empty, and scan all of a backlog for each batch.
+     */
+    private static String whereTopic(String topic) {
+        if (!OutboxEvent.isTopic(topic)) {
+            throw new IllegalArgumentException("a row of " + TABLE + " has a topic that is no valid name");
+        }
+        return " where topic = '" + topic + "'";
+    }
+
+    private static String where(String topic, List<OutboxRow.Id> ids) {
+        return whereTopic(topic) + " and id in " + each(ids, OutboxRow.Id::id) + " and tag in "
+                + each(ids, OutboxRow.Id::tag);
+    }
+
+    private static String each(List<OutboxRow.Id> ids, ToLongFunction<OutboxRow.Id> part) {
+        return ids.stream().map(id -> Long.toString(part.applyAsLong(id))).collect(joining(",", "(", ")"));
+    }
+
+    /** Reads a topic's head, and creates it if it is missing. */
+    TopicHead head(Connection connection, String topic) throws SQLException {
+        var found = query(connection, "select " + HEAD + " from " + heads + whereTopic(topic), row -> new TopicHead(
+                row.getString(1), row.getLong(2), row.getLong(3), ids(row.getString(4)), ids(row.getString(5)),
+                CausalContext.parse(row.getString(6))));
+        if (!found.isEmpty()) {
+            return found.get(0);
+        }
+        var first = TopicHead.first();
+        try (var insert = connection.prepareStatement(
+                "insert into " + heads + " (" + HEAD + ", topic) values (?, ?, ?, ?, ?, ?, ?)")) {
+            set(insert, first, topic);
+            insert.executeUpdate();
+            return first;
+        }
+    }
+
+    /** Returns false if another sender has written the head since it was read. */
+    boolean replace(Connection connection, String topic, TopicHead read, TopicHead next) throws SQLException {
+        try (var update = connection.prepareStatement(
+                "update " + heads + " set " + HEAD.replace(",", " = ?,") + " = ? where topic = ? and mark = ?")) {
+            set(update, next, topic);
+            update.setLong(8, read.mark());
+            return update.executeUpdate() == 1;
+        }
+    }
+
+    private static void set(PreparedStatement statement, TopicHead head, String topic) throws SQLException {
+        statement.setString(1, head.source());
+        statement.setLong(2, head.number());
+        statement.setLong(3, head.mark());
+        statement.setString(4, text(head.batch()));
+        statement.setString(5, text(head.sent()));
+        statement.setString(6, head.context().toString());
+        statement.setString(7, topic);
+    }
+
+    private static String text(List<OutboxRow.Id> ids) {
+        return ids.stream().map(row -> row.id() + ":" + row.tag()).collect(joining(" "));
+    }
+
+    private static List<OutboxRow.Id> ids(String text) {
+        return Arrays.stream(text.split(" ", -1))
+                .filter(row -> !row.isEmpty())
+                .map(row -> row.split(":", 2))
+                .map(parts -> new OutboxRow.Id(Long.parseLong(parts[0]), Long.parseLong(parts[1])))
+                .toList();
+    }
+
+    /** What the table has of each topic. */
+    List<OutboxBacklog> backlog(Connection connection) throws SQLException {
+        var sql = "select topic, sum(event_count), min(created_at), current_timestamp(6) from " + rows
+                + " group by topic";
+        return query(connection, sql, row -> OutboxBacklog.of(
+                row.getString(1),
+                row.getLong(2),
+                Duration.between(row.getTimestamp(3).toInstant(), row.getTimestamp(4).toInstant())));
+    }
+
+    private static <T> List<T> query(Connection connection, String sql, Reading<T> reading) throws SQLException {
+        try (var statement = connection.createStatement();
+                var answer = statement.executeQuery(sql)) {
+            var all = new ArrayList<T>();
+            while (answer.next()) {
+                all.add(reading.read(answer));
+            }
+            return all;
+        }
+    }
+
+    /** Commits each statement of the work by itself, so that a process that pauses holds no lock. */
+    static <T> T autoCommitting(Connection connection, Work<T> work) throws SQLException {
+        if (connection.getAutoCommit()) {
+            return work.run();
+        }
+        connection.setAutoCommit(true);
+        try {
+            return work.run();
+        } finally {
+            connection.setAutoCommit(false);
+        }
+    }
+
+    /** Work in the database. */
+    interface Work<T> {
+        T run() throws SQLException;
+    }
+
+    private interface Reading<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+}

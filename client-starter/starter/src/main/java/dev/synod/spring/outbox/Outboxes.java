@@ -1,0 +1,182 @@
+package dev.synod.spring.outbox;
+
+import dev.synod.client.Events.Publication;
+import dev.synod.client.SynodException;
+import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.boot.PhasedLifecycle;
+import dev.synod.spring.event.EventOutbox;
+import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.transaction.JdbcTransactions;
+import dev.synod.spring.transaction.TransactionEnd;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The outboxes of an application, one for each of its databases. They do nothing until something uses events. */
+public final class Outboxes extends PhasedLifecycle implements EventOutbox {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+
+    /** The relays begin after the session, and end before it. */
+    private static final int PHASE = DEFAULT_PHASE - 1535;
+
+    private static final Duration UNTIL_STOPPED = Duration.ofSeconds(1);
+
+    private static final String DEFINE = "Define a bean 'new OutboxTable(dataSource)' for each database whose"
+            + " transactions have events, and create its tables there.";
+    private static final String OR_DISABLE = " With synod.client.outbox.enabled=false, events are published from memory"
+            + " after the commit, and can be lost.";
+
+    private final List<OutboxRelay> relays;
+    private final OutboxPorts ports;
+    private final Supplier<ApplicationJson> json;
+    private volatile boolean isUsed;
+
+    Outboxes(List<OutboxTable> tables, OutboxPorts ports, Supplier<ApplicationJson> json) {
+        super(PHASE);
+        relays = tables.stream().map(table -> new OutboxRelay(table, ports)).toList();
+        this.ports = ports;
+        this.json = json;
+    }
+
+    /** What waits in all of them, as each relay last saw it. */
+    public List<OutboxBacklog> backlog() {
+        return relays.stream().flatMap(relay -> relay.backlog().stream()).toList();
+    }
+
+    @Override
+    public synchronized void use() {
+        if (!isUsed && isRunning()) {
+            relays.forEach(OutboxRelay::start);
+        }
+        isUsed = true;
+    }
+
+    @Override
+    public boolean add(String topic, Publication publication) {
+        var transaction = current();
+        transaction.ifPresent(it -> it.add(topic, publication));
+        return transaction.isPresent();
+    }
+
+    private Optional<OutboxTransaction> current() {
+        if (!TransactionEnd.isPending() || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+            return Optional.empty();
+        }
+        for (var listener : TransactionSynchronizationManager.getSynchronizations()) {
+            if (listener instanceof OutboxTransaction transaction) {
+                return Optional.of(transaction);
+            }
+            if (listener instanceof WithoutOutbox) {
+                throw new IllegalStateException("the database of this transaction has no outbox. " + DEFINE);
+            }
+        }
+        // The transaction's manager is no bean, or has no DataSource.
+        var found = relays.stream()
+                .filter(relay -> JdbcTransactions.isActiveIn(relay.table().dataSource()))
+                .filter(relay -> !JdbcTransactions.isBesideAnother())
+                .findFirst()
+                .map(relay -> new OutboxTransaction(relay, ports, json, () -> {}));
+        found.ifPresent(TransactionSynchronizationManager::registerSynchronization);
+        return found;
+    }
+
+    /**
+     * A listener for the transaction manager of this database. If a thread has transactions in several, its events
+     * belong to the one that began last, and Spring tells only a manager's listeners which that is.
+     */
+    TransactionExecutionListener listenerFor(DataSource database) {
+        var relay = relays.stream().filter(one -> one.table().dataSource().equals(database)).findFirst();
+        return new TransactionExecutionListener() {
+            @Override
+            public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+                if (isUsed && failure == null && transaction.isNewTransaction() && !transaction.isReadOnly()
+                        && TransactionEnd.isPending() && transaction instanceof TransactionStatus status) {
+                    TransactionSynchronizationManager.registerSynchronization(relay.isPresent()
+                            ? new OutboxTransaction(relay.get(), ports, json, status::flush)
+                            : new WithoutOutbox());
+                }
+            }
+        };
+    }
+
+    /** Marks a transaction in a database for which there is no {@link OutboxTable}. */
+    private static final class WithoutOutbox implements TransactionSynchronization {}
+
+    @Override
+    protected synchronized void begin() {
+        if (!isUsed) {
+            return;
+        }
+        if (relays.isEmpty()) {
+            throw new InvalidSettingException(
+                    "the application publishes events, and none of its DataSources is the primary one",
+                    DEFINE + OR_DISABLE);
+        }
+        relays.forEach(relay -> check(relay.table()));
+        relays.forEach(OutboxRelay::start);
+    }
+
+    private static void check(OutboxTable table) {
+        boolean isUsable;
+        try (var connection = table.dataSource().getConnection()) {
+            if (!OutboxTable.isSupported(connection)) {
+                throw new InvalidSettingException(
+                        "the outbox for events does not support " + connection.getMetaData().getDatabaseProductName(),
+                        "Use PostgreSQL, H2, MySQL or MariaDB." + OR_DISABLE);
+            }
+            isUsable = isUsable(table, connection);
+        } catch (InvalidSettingException unsupported) {
+            throw unsupported;
+        } catch (SQLException | RuntimeException unreachable) { // a routing DataSource may need a tenant
+            LOG.warn("the table {} could not be checked: {}", OutboxTable.TABLE, unreachable.getMessage());
+            return;
+        }
+        if (!isUsable) {
+            throw new InvalidSettingException(
+                    "the application publishes events, but its database has no usable tables synod_outbox and"
+                            + " synod_outbox_topic in the schema " + table.schemaName(),
+                    "Create them with your migrations from dev/synod/spring/outbox/schema-*.sql in the starter, or set"
+                            + " synod.client.outbox.initialize=always. If they are in another schema, set "
+                            + TableSchema.SETTING + "." + OR_DISABLE);
+        }
+    }
+
+    private static boolean isUsable(OutboxTable table, Connection connection) throws SQLException {
+        try {
+            table.probe(connection);
+            return true;
+        } catch (SQLException failed) {
+            if (String.valueOf(failed.getSQLState()).startsWith("08")) { // the connection has failed
+                throw failed;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    protected void end() {
+        if (isUsed) {
+            var all = CompletableFuture.allOf(relays.stream().map(OutboxRelay::stop).toArray(CompletableFuture[]::new));
+            try {
+                ports.timers().await(all, UNTIL_STOPPED, () -> all.complete(null));
+            } catch (SynodException interrupted) {
+                LOG.debug("the relay's last visit is not awaited: {}", interrupted.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.synod.spring.outbox;
+
+import dev.synod.client.SessionBatches;
+import dev.synod.client.SessionKeeper;
+import dev.synod.client.SynodClient;
+import dev.synod.client.Timers;
+import dev.synod.spring.boot.ClientExecutors;
+import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.json.ApplicationJson;
+import java.util.LinkedHashMap;
+import java.util.List;
+import javax.sql.DataSource;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Configures the outbox for events, if the application has a database. */
+@AutoConfiguration(
+        after = SynodAutoConfiguration.class,
+        afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnClass({ConnectionHolder.class, DataSourceScriptDatabaseInitializer.class})
+@ConditionalOnBean({DataSource.class, SessionKeeper.class})
+@ConditionalOnBooleanProperty(name = "synod.client.outbox.enabled", matchIfMissing = true)
+@EnableConfigurationProperties(SynodOutboxProperties.class)
+public final class SynodOutboxAutoConfiguration {
+
+    @Bean
+    @ConditionalOnSingleCandidate(DataSource.class)
+    @DependsOnDatabaseInitialization
+    OutboxTable synodOutboxTable(DataSource dataSource, Environment settings) {
+        return new OutboxTable(dataSource, TableSchema.of(OutboxTable.TABLE, dataSource, settings));
+    }
+
+    @Bean
+    @ConditionalOnSingleCandidate(DataSource.class)
+    @ConditionalOnMissingBean(name = "synodOutboxTableInitializer")
+    @Conditional(MayCreateOutbox.class)
+    @Lazy(false)
+    TableInitializer synodOutboxTableInitializer(DataSource dataSource, Environment settings) {
+        var schema = TableSchema.of(OutboxTable.TABLE, dataSource, settings);
+        return new TableInitializer(dataSource, schema, mode(settings), "outbox");
+    }
+
+    private static DatabaseInitializationMode mode(Environment settings) {
+        var binder = Binder.get(settings);
+        return binder.bind("synod.client.outbox.initialize", DatabaseInitializationMode.class)
+                .orElseGet(() -> binder.bind("synod.client.fence.initialize", DatabaseInitializationMode.class)
+                        .orElseGet(() -> DatabaseInitializationMode.EMBEDDED));
+    }
+
+    /** If the settings let it create the tables. */
+    static final class MayCreateOutbox implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
+            return TableInitializer.mayCreate(mode(context.getEnvironment()), context.getClassLoader());
+        }
+    }
+
+    @Bean
+    Outboxes synodOutboxes(
+            ObjectProvider<OutboxTable> tables, SynodOutboxProperties settings, BeanFactory beans) {
+        var ports = new OutboxPorts(
+                new SessionBatches(beans.getBean(SynodClient.class), beans.getBean(SessionKeeper.class)),
+                beans.getBean(Timers.class),
+                beans.getBean(ClientExecutors.class).executor(),
+                settings);
+        // The application's own bean for a database comes first.
+        var distinct = new LinkedHashMap<DataSource, OutboxTable>();
+        tables.forEach(table -> distinct.putIfAbsent(table.dataSource(), table));
+        var json = SingletonSupplier.of(() -> ApplicationJson.in(beans));
+        return new Outboxes(List.copyOf(distinct.values()), ports, json);
+    }
+
+    /** Lazy, so that only an application that asks for it needs the tables. */
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    Outbox synodOutbox(Outboxes outboxes) {
+        outboxes.use();
+        return (topic, publication) -> {
+            if (!outboxes.add(topic, publication)) {
+                throw new IllegalStateException("the outbox needs a JDBC or JPA transaction that is not read-only."
+                        + " Add @Transactional, or publish at once with the bean Events");
+            }
+        };
+    }
+
+    /** Managers for JDBC and for JPA have the property {@code dataSource}, and no common type that says so. */
+    @Bean
+    @Lazy(false)
+    SmartInitializingSingleton synodOutboxTransactions(
+            Outboxes outboxes, ObjectProvider<ConfigurableTransactionManager> managers) {
+        return () -> managers.forEach(manager -> {
+            var properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
+            if (properties.isReadableProperty("dataSource")
+                    && properties.getPropertyValue("dataSource") instanceof DataSource database) {
+                manager.addListener(outboxes.listenerFor(database));
+            }
+        });
+    }
+}
