@@ -136,7 +136,9 @@ class OutboxSetupTest {
         assertThatThrownBy(() -> new Shop(cluster, List.of(), never, "logging.level.root=off"))
                 .rootCause()
                 .hasMessageContaining("no usable tables synod_outbox")
-                .hasMessageContaining("synod.client.outbox.initialize=always");
+                .extracting("remedy")
+                .asString()
+                .contains("synod.client.outbox.initialize=always");
         try (var shop = new Shop(cluster, List.of(), never, "synod.client.outbox.enabled=false")) {
             shop.orders().place("orders", "from memory");
             assertThat(stored()).containsExactly("from memory");
