@@ -89,7 +89,7 @@ public abstract class EventsContract extends ClientSteps {
             var items = List.of(BatchRequest.Item.of("two", Optional.empty(), new RawValue("[1.10]")));
             for (var session : List.of(session("a"), session("b"))) {
                 client().publishWithTopicKey(topic, List.of(request(session, "one")), "key");
-                client().publishBatch(topic, BatchRequest.of(session, "outbox", 1, "mark", items));
+                client().publishBatch(topic, BatchRequest.of(session, new BatchRequest.Id("outbox", 1, "m"), items));
             }
 
             assertThat(client().events(topic, 0, Duration.ZERO)).extracting(Event::type).containsExactly("one", "two");

@@ -34,12 +34,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
@@ -165,12 +163,6 @@ public final class SynodAutoConfiguration {
         @ConditionalOnClass(name = "org.springframework.transaction.support.AbstractPlatformTransactionManager")
         static SmartInitializingSingleton synodSynchronizationCheck(ConfigurableListableBeanFactory beans) {
             return new SynchronizationCheck(beans);
-        }
-
-        @Bean
-        @Lazy(false)
-        static SmartInitializingSingleton synodJsonMapperCheck(ApplicationContext context) {
-            return new JsonMapperCheck(context);
         }
 
         @Bean

@@ -25,6 +25,9 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
 
     private static final Logger LOG = LoggerFactory.getLogger(TableInitializer.class);
 
+    /** The most tables of one script. */
+    private static final int MOST_TABLES = 2;
+
     private final TableSchema schema;
 
     /** @param folder the scripts' folder: {@code fence}, {@code listener} or {@code outbox} */
@@ -60,14 +63,17 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
         super.runScripts(new Scripts(qualified).encoding(StandardCharsets.UTF_8));
     }
 
-    /** Tries twice: in PostgreSQL, "if not exists" fails if another process creates the table at the same time. */
+    /** Tries again for each table: in PostgreSQL, "if not exists" fails if another process creates it at that time. */
     @Override
     public boolean initializeDatabase() {
-        try {
-            return super.initializeDatabase();
-        } catch (ScriptStatementFailedException perhapsCreated) {
-            return super.initializeDatabase();
+        for (int failures = 0; failures < MOST_TABLES; failures++) {
+            try {
+                return super.initializeDatabase();
+            } catch (ScriptStatementFailedException perhapsCreated) {
+                LOG.debug("a script is run again: {}", perhapsCreated.getMessage());
+            }
         }
+        return super.initializeDatabase();
     }
 
     private static DatabaseInitializationSettings settings(

@@ -3,6 +3,7 @@ package dev.synod.spring.outbox;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.event.BatchRequest;
+import dev.synod.client.Backoff;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
@@ -30,8 +31,7 @@ final class TopicSender {
     /** The time after a round at which the relay deletes the sent rows. */
     private static final Duration UNTIL_CLEANING = Duration.ofMillis(200);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final int MOST_DOUBLINGS = 5;
+    private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3));
 
     private final String topic;
     private final BatchReader reader;
@@ -177,8 +177,8 @@ final class TopicSender {
     private CausalContext request(Batch batch) {
         var head = batch.head();
         var events = batch.rows().stream().flatMap(row -> row.events().stream()).map(OutboxEvent::item).toList();
-        ports.batches().publish(topic, session ->
-                BatchRequest.of(session, head.source(), head.number(), Long.toString(head.mark()), events));
+        var id = new BatchRequest.Id(head.source(), head.number(), Long.toString(head.mark()));
+        ports.batches().publish(topic, session -> BatchRequest.of(session, id, events));
         return CausalContextHolder.current();
     }
 
@@ -196,9 +196,7 @@ final class TopicSender {
     }
 
     private synchronized Duration pause() {
-        return failure.isEmpty()
-                ? Duration.ZERO
-                : FIRST_PAUSE.multipliedBy(1L << Math.min(failures - 1, MOST_DOUBLINGS));
+        return failure.isEmpty() ? Duration.ZERO : PAUSES.after(failures);
     }
 
     /** Returns whether the relay had found the round running, and so is called again. */
