@@ -8,7 +8,6 @@ import dev.synod.client.Events.Publication;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
-import dev.synod.client.SynodException;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.Jobs;
@@ -20,14 +19,11 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -116,13 +112,20 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    void aTaskIsDoneAlthoughAnEventOfItsTransactionIsLost(@Autowired Billing billing) {
-        assertThatThrownBy(() -> transaction.execute(status -> jobs.once(task, () -> billing.bill("first"))))
-                .isInstanceOf(SynodException.Unavailable.class);
+    void aTaskIsDoneAndItsEventFollowsAlthoughSynodIsAwayAtTheCommit(
+            @Autowired Billing billing, @Autowired Events events) {
+        int before = invoices(events);
+
+        transaction.execute(status -> jobs.once(task, () -> billing.bill("first")));
         synod.reconnect();
         synod.advance(Duration.ofSeconds(2));
 
+        assertThat(invoices(events)).isEqualTo(before + 1);
         assertThat(rowsAfterSecondAttempt()).containsExactly("first");
+    }
+
+    private static int invoices(Events events) {
+        return events.after("invoices", 0, Duration.ZERO).size();
     }
 
     @ParameterizedTest
@@ -149,13 +152,15 @@ class UnfinishedWorkTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aListenerReportsTheEventThatItCouldNotPublish(@Autowired Events events, CapturedOutput log) {
+    void theEventOfAListenerFollowsAlthoughSynodIsAwayAtTheCommit(@Autowired Events events) {
+        int before = invoices(events);
         events.publish("orders", new Publication("placed", Optional.empty(), "order"));
         synod.advance(Duration.ofSeconds(1));
+        synod.reconnect();
+        synod.advance(Duration.ofSeconds(4));
 
         assertThat(store.rows()).containsExactly("order");
-        assertThat(log).contains("listener billing has committed event 1 of orders");
+        assertThat(invoices(events)).isEqualTo(before + 1);
     }
 
     static class Billing {
