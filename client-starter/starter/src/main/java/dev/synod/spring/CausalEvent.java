@@ -29,8 +29,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * value is there.
  *
  * <p>Without a transaction, the event is published when the method has returned. In one that is read-only, or of JTA,
- * R2DBC or MongoDB, it is published after the commit. These events have no outbox: if publishing fails, the caller gets
- * the {@link SynodException}, and the work is not undone. After a reactive transaction, the failure is logged instead.
+ * R2DBC or MongoDB, it is published after the commit.
+ *
+ * <p>It does not protect those events, which have no outbox: they are lost if the instance dies. If publishing fails,
+ * the caller gets the {@link SynodException}, and the work is not undone. A reactive transaction only logs that.
  * Once publishing has begun, a cancellation or an interrupt does not stop it. A publisher that is cancelled after its
  * work and before the request has no event, so put this annotation and {@code @Transactional} on one method.
  *

@@ -1,5 +1,6 @@
 package dev.synod.embedded.outbox;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -163,7 +164,7 @@ abstract class OutboxContract {
     @Test
     void aBatchWhoseAnswerIsLostIsStoredOnceAlsoIfAnotherInstanceRepeatsIt() {
         one.link = (name, batch, request) -> {
-            request.get();
+            assertThat(request.get()).isNotNull();
             throw new SynodException.UnknownOutcome("no answer");
         };
 
@@ -258,7 +259,7 @@ abstract class OutboxContract {
         var read = "select batch_number from synod_outbox_topic where topic = ?";
         IntStream.range(0, since).forEach(n -> one.orders().place(topic, "same"));
         awaitEmptyOutbox();
-        long number = one.jdbc().queryForObject(read, Long.class, topic);
+        long number = requireNonNull(one.jdbc().queryForObject(read, Long.class, topic));
         one.jdbc().update("update synod_outbox_topic set batch_number = ?, mark = 7 where topic = ?",
                 number - 1 - since, topic);
 

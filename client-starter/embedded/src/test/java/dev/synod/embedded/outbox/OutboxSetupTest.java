@@ -1,5 +1,6 @@
 package dev.synod.embedded.outbox;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -22,12 +23,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -62,7 +65,7 @@ class OutboxSetupTest {
         public String state = "placed";
 
         @ManyToOne
-        public Purchase replaces;
+        public @Nullable Purchase replaces;
     }
 
     private List<Object> stored() {
@@ -148,7 +151,6 @@ class OutboxSetupTest {
     @Test
     void metersAndHealthShowWhatWaitsAndWhy() {
         try (var shop = new Shop(cluster, List.of(), "synod.client.outbox.relay-interval=100ms")) {
-            var health = shop.context.getBean("synodOutboxHealthIndicator", HealthIndicator.class);
             var meters = new SimpleMeterRegistry();
             shop.context.getBean(MeterBinder.class).bindTo(meters);
             var waiting = meters.get("synod.outbox.events").gauge();
@@ -162,13 +164,17 @@ class OutboxSetupTest {
             });
             shop.jdbc().update("update synod_outbox set created_at = dateadd(minute, -2, created_at)");
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> health.health().getStatus().getCode().equals("DELAYED"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> health(shop).getStatus().getCode().equals("DELAYED"));
             assertThat(waiting.value()).isEqualTo(2);
-            assertThat(health.health().getDetails()).containsEntry("failures", Map.of("orders", "no quorum"));
+            assertThat(health(shop).getDetails()).containsEntry("failures", Map.of("orders", "no quorum"));
             shop.link = Shop.DIRECT;
             await().atMost(Duration.ofMinutes(1)).until(() -> waiting.value() == 0);
-            assertThat(health.health().getStatus().getCode()).isEqualTo("UP");
+            assertThat(health(shop).getStatus().getCode()).isEqualTo("UP");
         }
+    }
+
+    private static Health health(Shop shop) {
+        return requireNonNull(shop.context.getBean("synodOutboxHealthIndicator", HealthIndicator.class).health());
     }
 
     @ImportAutoConfiguration(HibernateJpaAutoConfiguration.class)

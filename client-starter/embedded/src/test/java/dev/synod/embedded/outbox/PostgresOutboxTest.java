@@ -7,6 +7,6 @@ class PostgresOutboxTest extends OutboxContract {
 
     @Override
     String url() {
-        return Postgres.url() + "?user=postgres";
+        return Postgres.url() + "?user=postgres&password=postgres";
     }
 }

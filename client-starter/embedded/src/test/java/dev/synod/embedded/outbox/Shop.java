@@ -1,5 +1,7 @@
 package dev.synod.embedded.outbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.synod.api.event.BatchRequest;
 import dev.synod.client.SynodClient;
 import dev.synod.embedded.EmbeddedCluster;
@@ -27,6 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
@@ -72,7 +75,7 @@ final class Shop implements AutoCloseable {
                         try {
                             return method.invoke(client, arguments);
                         } catch (InvocationTargetException e) {
-                            throw (RuntimeException) e.getCause();
+                            throw (RuntimeException) requireNonNull(e.getCause());
                         } catch (IllegalAccessException e) {
                             throw new IllegalStateException(e);
                         }
@@ -96,11 +99,11 @@ final class Shop implements AutoCloseable {
     }
 
     TransactionTemplate transaction() {
-        return new TransactionTemplate(context.getBean(TransactionTemplate.class).getTransactionManager());
+        return new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
     }
 
     int rows() {
-        return jdbc().queryForObject("select count(*) from synod_outbox", Integer.class);
+        return requireNonNull(jdbc().queryForObject("select count(*) from synod_outbox", Integer.class));
     }
 
     @Override

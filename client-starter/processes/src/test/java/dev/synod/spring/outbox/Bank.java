@@ -1,5 +1,7 @@
 package dev.synod.spring.outbox;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.CausalListener;
 import java.util.List;
@@ -46,6 +48,7 @@ final class Bank {
                         "spring.main.keep-alive=true",
                         "spring.datasource.url=" + database,
                         "spring.datasource.username=postgres",
+                        "spring.datasource.password=postgres",
                         "spring.datasource.hikari.maximum-pool-size=" + THREADS,
                         "synod.client.endpoints=" + coordinators,
                         "synod.client.ttl=5s",
@@ -59,8 +62,9 @@ final class Bank {
     private static void work(ConfigurableApplicationContext context) {
         var jdbc = context.getBean(JdbcTemplate.class);
         while (context.isActive()) {
-            List<Long> next = jdbc.queryForList(
-                    "update quota set taken = taken + 1 where taken < allowed returning taken", Long.class);
+            List<Long> next = jdbc.query(
+                    "update quota set taken = taken + 1 where taken < allowed returning taken",
+                    (row, number) -> row.getLong(1));
             try {
                 next.forEach(context.getBean(Teller.class)::book);
             } catch (Declined intended) {
@@ -86,8 +90,8 @@ final class Bank {
         @CausalEvent(topic = TOPIC, type = "booked")
         public Booked book(long id) {
             int account = Math.floorMod(Long.hashCode(id * 0x9E3779B97F4A7C15L), ACCOUNTS);
-            int version = jdbc.queryForObject(
-                    "update account set version = version + 1 where id = ? returning version", Integer.class, account);
+            var update = "update account set version = version + 1 where id = ? returning version";
+            int version = requireNonNull(jdbc.queryForObject(update, Integer.class, account));
             jdbc.update("insert into booking values (?)", id);
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override

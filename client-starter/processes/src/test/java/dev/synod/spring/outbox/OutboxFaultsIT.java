@@ -1,5 +1,6 @@
 package dev.synod.spring.outbox;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Three publishers, each with its relay, and two instances with two listeners, on PostgreSQL and three nodes. They are
@@ -156,15 +157,11 @@ class OutboxFaultsIT {
                 assertThat(events.get(events.size() - 1).sequence()).isEqualTo(events.size());
             }
         }
-        return events.stream()
-                .map(event -> (Map<?, ?>) event.data())
-                .map(data -> new Bank.Booked(
-                        ((Number) data.get("id")).longValue(), (int) data.get("account"), (int) data.get("version")))
-                .toList();
+        return events.stream().map(event -> JsonMapper.shared().convertValue(event.data(), Bank.Booked.class)).toList();
     }
 
     private long count(String query) {
-        return jdbc.queryForObject(query, Long.class);
+        return requireNonNull(jdbc.queryForObject(query, Long.class));
     }
 
     @AfterEach

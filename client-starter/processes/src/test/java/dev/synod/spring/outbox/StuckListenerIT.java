@@ -1,5 +1,6 @@
 package dev.synod.spring.outbox;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,7 +60,7 @@ class StuckListenerIT {
             billing.isRepaired = true;
 
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() ->
-                    jdbc.queryForObject("select count(*) from invoice", Integer.class) >= EVENTS);
+                    requireNonNull(jdbc.queryForObject("select count(*) from invoice", Integer.class)) >= EVENTS);
             assertThat(jdbc.queryForList("select number from invoice order by step", Integer.class))
                     .isEqualTo(IntStream.range(0, EVENTS).boxed().toList());
         }
