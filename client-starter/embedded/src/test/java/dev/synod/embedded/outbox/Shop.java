@@ -9,7 +9,7 @@ import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.observability.SynodOutboxObservationAutoConfiguration;
-import dev.synod.spring.outbox.Outbox;
+import dev.synod.spring.outbox.EventOutbox;
 import dev.synod.spring.outbox.SynodOutboxAutoConfiguration;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -90,8 +90,8 @@ final class Shop implements AutoCloseable {
         return context.getBean(Orders.class);
     }
 
-    Outbox outbox() {
-        return context.getBean(Outbox.class);
+    EventOutbox outbox() {
+        return context.getBean(EventOutbox.class);
     }
 
     JdbcTemplate jdbc() {

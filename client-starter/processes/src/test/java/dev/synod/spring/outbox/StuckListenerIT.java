@@ -41,7 +41,7 @@ class StuckListenerIT {
             var jdbc = shop.getBean(JdbcTemplate.class);
             jdbc.execute("create table invoice (step bigserial, number int)");
             var client = shop.getBean(SynodClient.class);
-            var outbox = shop.getBean(Outbox.class);
+            var outbox = shop.getBean(EventOutbox.class);
             await().atMost(PATIENCE).until(() -> client.cursor("orders", "billing").isPresent());
 
             for (int first = 0; first < EVENTS; first += IN_A_TRANSACTION) {

@@ -17,7 +17,7 @@ import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.RunningCalls;
 import dev.synod.spring.event.CausalEventGuardFactory;
-import dev.synod.spring.event.EventOutbox;
+import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.job.LeaderJobs;
 import dev.synod.spring.job.OncePerClusterGuardFactory;
 import dev.synod.spring.job.ScheduledRunGuard;
@@ -96,7 +96,7 @@ public final class SynodAdvisors {
             Supplier<Locks> locks,
             Supplier<Runs> runs,
             Supplier<Events> events,
-            Supplier<EventOutbox> outbox,
+            Supplier<OutboxPort> outbox,
             Supplier<SynodClient> client,
             Supplier<SynodSession> session,
             Supplier<Timers> timers,

@@ -14,7 +14,7 @@ import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.check.AnnotationValidator;
-import dev.synod.spring.event.EventOutbox;
+import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.job.AbandonedRuns;
 import dev.synod.spring.job.JobRunner;
 import dev.synod.spring.jpa.EntityManagers;
@@ -70,7 +70,7 @@ public final class SynodAutoConfiguration {
                     beans.getBeanProvider(Locks.class)::getObject,
                     beans.getBeanProvider(Runs.class)::getObject,
                     beans.getBeanProvider(Events.class)::getObject,
-                    () -> beans.getBeanProvider(EventOutbox.class).getIfAvailable(() -> EventOutbox.NONE),
+                    () -> beans.getBeanProvider(OutboxPort.class).getIfAvailable(() -> OutboxPort.NONE),
                     beans.getBeanProvider(SynodClient.class)::getObject,
                     SingletonSupplier.of(beans.getBeanProvider(SynodSession.class)::getObject),
                     SingletonSupplier.of(beans.getBeanProvider(Timers.class)::getObject),

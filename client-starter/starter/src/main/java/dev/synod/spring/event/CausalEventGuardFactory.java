@@ -31,12 +31,12 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
     private static final int LONGEST_TYPE = 200;
 
     private final Supplier<Events> events;
-    private final Supplier<EventOutbox> outbox;
+    private final Supplier<OutboxPort> outbox;
     private final Executor threads;
     private final AnnotationTexts texts;
 
     public CausalEventGuardFactory(
-            Supplier<Events> events, Supplier<EventOutbox> outbox, Executor threads, AnnotationTexts texts) {
+            Supplier<Events> events, Supplier<OutboxPort> outbox, Executor threads, AnnotationTexts texts) {
         this.events = events;
         this.outbox = outbox;
         this.threads = threads;
@@ -89,7 +89,7 @@ public final class CausalEventGuardFactory implements MethodGuardFactory {
             throw new MisusedAnnotationException(
                     method,
                     "is @CausalEvent but returns nothing, so there is nothing to publish",
-                    "Return the event's data, or publish it with the bean dev.synod.spring.outbox.Outbox."
+                    "Return the event's data, or publish it with the bean dev.synod.spring.outbox.EventOutbox."
                             + " The bean dev.synod.client.Events publishes at once, without waiting for a commit.");
         }
     }

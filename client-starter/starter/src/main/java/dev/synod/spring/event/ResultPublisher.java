@@ -20,7 +20,7 @@ import org.springframework.beans.DirectFieldAccessor;
  * @param key uses the arguments and the result
  */
 record ResultPublisher(
-        Supplier<Events> events, EventOutbox outbox, NameTemplate topic, String type, Optional<NameTemplate> key) {
+        Supplier<Events> events, OutboxPort outbox, NameTemplate topic, String type, Optional<NameTemplate> key) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResultPublisher.class);
 

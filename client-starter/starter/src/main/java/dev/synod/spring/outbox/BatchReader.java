@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Finds or numbers the next batch of a topic. One thread at a time uses it, with a connection that auto-commits. */
 final class BatchReader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
     private static final int MOST_ROWS = 100;
 
@@ -77,7 +77,7 @@ final class BatchReader {
         return state.equals("23000") || state.equals("23505") || state.equals("40001");
     }
 
-    /** Whoever numbered the head's batch may have halted before it was stored. */
+    /** The sender that numbered the head's batch may have halted before it was stored. */
     private Optional<Batch> from(TopicHead head, Connection connection) throws SQLException {
         var rows = load(head.batch(), connection);
         if (rows.isEmpty()) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OutboxRelay {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
     private final OutboxTable table;
     private final OutboxPorts ports;

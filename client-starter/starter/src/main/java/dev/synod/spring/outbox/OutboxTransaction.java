@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class OutboxTransaction implements TransactionSynchronization, PriorityOrdered {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
     private static final String ABORTED_IN_POSTGRESQL = "25P02";
 

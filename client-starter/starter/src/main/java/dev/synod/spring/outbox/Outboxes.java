@@ -4,7 +4,7 @@ import dev.synod.client.Events.Publication;
 import dev.synod.client.SynodException;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.PhasedLifecycle;
-import dev.synod.spring.event.EventOutbox;
+import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.fence.TableSchema;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.JdbcTransactions;
@@ -27,9 +27,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The outboxes of an application, one for each of its databases. They do nothing until something uses events. */
-public final class Outboxes extends PhasedLifecycle implements EventOutbox {
+public final class Outboxes extends PhasedLifecycle implements OutboxPort {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
     /** The relays begin after the session, and end before it. */
     private static final int PHASE = DEFAULT_PHASE - 1535;

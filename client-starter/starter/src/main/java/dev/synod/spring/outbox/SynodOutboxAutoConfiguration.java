@@ -103,7 +103,7 @@ public final class SynodOutboxAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    Outbox synodOutbox(Outboxes outboxes) {
+    EventOutbox synodOutbox(Outboxes outboxes) {
         outboxes.use();
         return (topic, publication) -> {
             if (!outboxes.add(topic, publication)) {

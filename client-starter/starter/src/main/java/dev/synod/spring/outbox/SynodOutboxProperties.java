@@ -9,8 +9,6 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 /**
  * Settings for the outbox in the application's database.
  *
- * @param enabled Whether JDBC and JPA transactions write their events to the outbox. If not, the events are published
- *     from memory after the commit, and can be lost.
  * @param initialize When to create the tables synod_outbox and synod_outbox_topic at start-up: always, never, or
  *     embedded (only in an embedded database). By default as synod.client.fence.initialize.
  * @param waitAtMost How long a caller waits after its commit until Synod has stored its events. With 0s, the relay
@@ -19,7 +17,6 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  */
 @ConfigurationProperties("synod.client.outbox")
 public record SynodOutboxProperties(
-        @DefaultValue("true") boolean enabled,
         @Nullable DatabaseInitializationMode initialize,
         @DefaultValue("1s") Duration waitAtMost,
         @DefaultValue("5s") Duration relayInterval) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TopicSender {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EventOutbox.class);
 
     /** The time after a round at which the relay deletes the sent rows. */
     private static final Duration UNTIL_CLEANING = Duration.ofMillis(200);

@@ -5,7 +5,7 @@
  * first. The cluster remembers the last number of each database. So nobody holds a lock, and anybody may send a batch
  * again. Spec: {@code Outbox.tla}.
  *
- * <p>Door: {@link Outbox}, {@link OutboxTable}. Imports: {@code spring.event}, {@code spring.transaction},
+ * <p>Door: {@link EventOutbox}, {@link OutboxTable}. Imports: {@code spring.event}, {@code spring.transaction},
  * {@code spring.json}, {@code spring.fence}, {@code spring.boot}, {@code client}, Spring's JDBC.
  *
  * <p>Read first: {@link OutboxTransaction}, {@link BatchReader}, then {@link TopicSender}.

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** Does an application keep its own mapper for HTTP, although Synod's client brings Jackson 3? */
-class CodecsDefaultTest {
+class CodecPreferenceTest {
 
     private final ApplicationContextRunner withJackson2 = new ApplicationContextRunner()
             .withBean(ObjectMapper.class)
@@ -24,7 +24,7 @@ class CodecsDefaultTest {
         var application = withJackson2.withClassLoader(new FilteredClassLoader(JacksonAutoConfiguration.class));
 
         application.run(context -> assertThat(context).doesNotHaveBean("jackson2CodecCustomizer"));
-        application.withInitializer(new CodecsDefault()).run(context -> assertThat(context)
+        application.withInitializer(new CodecPreference()).run(context -> assertThat(context)
                 .hasBean("jackson2CodecCustomizer")
                 .hasBean("jackson2HttpMessageConvertersCustomizer"));
     }
@@ -33,7 +33,7 @@ class CodecsDefaultTest {
     void oneWithBothKeepsJackson3() {
         withJackson2
                 .withConfiguration(AutoConfigurations.of(JacksonAutoConfiguration.class))
-                .withInitializer(new CodecsDefault())
+                .withInitializer(new CodecPreference())
                 .run(context -> assertThat(context)
                         .hasBean("jacksonCodecCustomizer")
                         .doesNotHaveBean("jackson2CodecCustomizer"));

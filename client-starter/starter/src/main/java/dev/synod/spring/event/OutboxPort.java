@@ -3,10 +3,10 @@ package dev.synod.spring.event;
 import dev.synod.client.Events.Publication;
 
 /** Where an event waits for the commit of its transaction, if the application has a database for that. */
-public interface EventOutbox {
+public interface OutboxPort {
 
     /** Of an application without an outbox. */
-    EventOutbox NONE = (topic, publication) -> false;
+    OutboxPort NONE = (topic, publication) -> false;
 
     /** Notes that the application publishes events. */
     default void use() {}

@@ -10,7 +10,7 @@ import org.springframework.util.ClassUtils;
  * Keeps WebFlux on the application's Jackson 2. Spring Boot drops it as soon as the classes of Jackson 3 are there, and
  * Synod's client brings those. For Spring MVC it looks at the beans, of which the starter adds none.
  */
-final class CodecsDefault implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class CodecPreference implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {

@@ -3,7 +3,7 @@ package dev.synod.spring.outbox;
 import dev.synod.client.Events.Publication;
 
 /** Publishes events with the current JDBC or JPA transaction, as {@code @CausalEvent} does with a method's result. */
-public interface Outbox {
+public interface EventOutbox {
 
     /**
      * Adds an event to the current transaction. It is stored once if that commits, and otherwise never. Its data is
