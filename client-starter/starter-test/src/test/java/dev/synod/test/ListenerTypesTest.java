@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,7 @@ class ListenerTypesTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    record Cancelled(String order, String reason) {}
+    record Cancelled(String order, @Nullable String reason) {}
 
     record Paid(String order) {}
 
@@ -101,6 +102,31 @@ class ListenerTypesTest {
             assertThat(error(town, "refunds")).contains("order.placed", "Cancelled", "types = ", "cents");
             assertThat(error(town, "named")).contains("order.refunded", "OrderPlaced");
             assertThat(town.cursor("any")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void withoutTypesDataThatLacksAFieldStopsAListener() {
+        try (var town = new Town()) {
+            var shop = town.starts("one", Unselective.class).bean(Unselective.class);
+
+            town.publishOne("order.placed", Map.of("order", "1"));
+            town.advance(MINUTE);
+
+            assertThat(shop.given).containsExactly(new OrderPlaced("1"));
+            assertThat(error(town, "refunds")).contains("order.placed", "Cancelled", "types = ", "reason");
+        }
+    }
+
+    @Test
+    void aFieldThatIsNullIsNotMissing() {
+        try (var town = new Town()) {
+            var shop = town.starts("one", Unselective.class).bean(Unselective.class);
+
+            town.publishOne("order.withdrawn", new Cancelled("1", null));
+            town.advance(MINUTE);
+
+            assertThat(shop.given).containsExactly(new Cancelled("1", null));
         }
     }
 

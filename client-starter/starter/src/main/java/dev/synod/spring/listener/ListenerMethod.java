@@ -27,6 +27,10 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** A bean's method that is called with events. */
 final class ListenerMethod {
@@ -134,6 +138,27 @@ final class ListenerMethod {
                         "the data of " + event.id() + " cannot be converted to " + type.getTypeName(), unlike);
             }
         }
+
+        /** @throws IllegalArgumentException if the data has other fields than the type */
+        void requireFit(@Nullable Object given) {
+            var value = json.convertStrictly(given, type);
+            if (value != null && given instanceof Map<?, ?> fields) {
+                for (var field : written(value).properties()) {
+                    if (field.getValue().isNull() && !fields.containsKey(field.getKey())) {
+                        throw new IllegalArgumentException("it has no field " + field.getKey());
+                    }
+                }
+            }
+        }
+
+        /** As a publisher would write it: a mapper that leaves out nulls misses no field. */
+        private JsonNode written(Object value) {
+            try {
+                return JsonMapper.shared().readTree(json.write(value));
+            } catch (IllegalArgumentException | JacksonException onlyForReading) {
+                return MissingNode.getInstance();
+            }
+        }
     }
 
     /** The class of the parameter for the data; empty if there is none, or if it is made for data of several types. */
@@ -153,7 +178,7 @@ final class ListenerMethod {
     /** Why the event's data is not exactly what the parameter takes; empty if it is. */
     Optional<RuntimeException> misfit(Event event) {
         try {
-            data.ifPresent(argument -> argument.json().convertStrictly(event.data(), argument.type()));
+            data.ifPresent(argument -> argument.requireFit(event.data()));
             return Optional.empty();
         } catch (IllegalArgumentException unlike) {
             return Optional.of(unlike);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * leaves missing ones null, so a method for cancellations would be called for each order.
  *
  * <p>Such a listener gets one type: the one that is named like its parameter's class, or else the first whose data has
- * no field that the class lacks. Two types may have the same fields, so that guess is logged.
+ * exactly the fields of the class. Two types may have the same fields, so that guess is logged.
  */
 final class TypeCheck {
 
