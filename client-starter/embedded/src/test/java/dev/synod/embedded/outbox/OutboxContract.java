@@ -136,6 +136,23 @@ abstract class OutboxContract {
     }
 
     @Test
+    void aCallerThatReadsUncommittedRowsDoesNotSendThem() {
+        var dirty = other.transaction();
+        dirty.setIsolationLevel(TransactionDefinition.ISOLATION_READ_UNCOMMITTED);
+        Runnable beside = () -> dirty.executeWithoutResult(status -> other.orders().place(topic, "done"));
+
+        assertThatIllegalStateException().isThrownBy(() -> one.transaction().executeWithoutResult(status -> {
+            one.orders().place(topic, "undone");
+            beforeCommit(() -> {
+                CompletableFuture.runAsync(beside).join();
+                throw new IllegalStateException("no");
+            });
+        }));
+
+        assertThat(stored()).containsExactly("done");
+    }
+
+    @Test
     void whileSynodIsAwayWorkCommitsAndItsEventsComeLaterInOrder() {
         var nested = one.transaction();
         nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);

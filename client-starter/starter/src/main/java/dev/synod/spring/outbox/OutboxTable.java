@@ -89,11 +89,25 @@ public final class OutboxTable {
         }
     }
 
-    /** A topic's first rows. */
+    /** A topic's first committed rows. */
     List<OutboxRow.Entry> list(Connection connection, String topic, int limit) throws SQLException {
         var sql = "select id, tag, event_count, size from " + rows + whereTopic(topic) + " order by id limit " + limit;
-        return query(connection, sql, row ->
-                new OutboxRow.Entry(new OutboxRow.Id(row.getLong(1), row.getLong(2)), row.getInt(3), row.getInt(4)));
+        return readingCommitted(connection, () -> query(connection, sql, row ->
+                new OutboxRow.Entry(new OutboxRow.Id(row.getLong(1), row.getLong(2)), row.getInt(3), row.getInt(4))));
+    }
+
+    /** The connection may be that of a transaction with READ UNCOMMITTED. PostgreSQL never reads such rows. */
+    private static <T> T readingCommitted(Connection connection, Work<T> work) throws SQLException {
+        if (product(connection).equals("postgresql")
+                || connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED) {
+            return work.run();
+        }
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        try {
+            return work.run();
+        } finally {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+        }
     }
 
     /** Those of these rows that exist. */
