@@ -184,6 +184,16 @@ class RequestLoopTest {
     }
 
     @Test
+    void tellsTheClientToCloseItsConnectionAfterA503() {
+        coordinator.answerNext(Asked.READ, new Answer.NoQuorum<>());
+        assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "no-quorum", "Connection: close");
+
+        try (var _ = new TakenPlaces(server)) {
+            assertThat(client.ask(request("GET", lock, ""))).contains(" 503 ", "overloaded", "Connection: close");
+        }
+    }
+
+    @Test
     void answersADefectAndKeepsTheConnection() {
         coordinator.answerNext(Asked.READ, new Answer.Done<>("not a lock", new Position(1)));
 

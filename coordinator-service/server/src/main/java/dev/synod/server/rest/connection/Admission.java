@@ -67,7 +67,8 @@ public final class Admission {
                 .maxLimit(most)
                 .build();
         var json = mapper.writeValueAsString(FULL);
-        refusal = "HTTP/1.1 %d \r\nContent-Type: %s\r\nRetry-After: %s\r\nContent-Length: %d\r\n\r\n%s"
+        refusal = ("HTTP/1.1 %d \r\nContent-Type: %s\r\nRetry-After: %s\r\nConnection: close\r\n"
+                        + "Content-Length: %d\r\n\r\n%s")
                 .formatted(
                         FULL.status(),
                         ProblemResponses.CONTENT_TYPE,

@@ -115,6 +115,10 @@ final class DirectResponse extends HttpServletResponseWrapper {
 
     private byte[] head() {
         beforeHead.accept(this);
+        if (status == SC_SERVICE_UNAVAILABLE) {
+            // Behind an address that several nodes share, the client's next connection may reach a better one.
+            setHeader("Connection", "close");
+        }
         return ("HTTP/1.1 " + status + " " + header + "Date: " + FastHttpDateFormat.getCurrentDate() + "\r\n\r\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
