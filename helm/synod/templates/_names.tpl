@@ -20,13 +20,18 @@ app.kubernetes.io/managed-by: {{ (first .).Release.Service }}
 helm.sh/chart: {{ (first .).Chart.Name }}-{{ (first .).Chart.Version }}
 {{- end -}}
 
+{{/* Helm renders refusals.yaml late, so this must come before any template reads a value that may be missing. */}}
+{{- define "synod.refuseOlderValues" -}}
+{{- if not .Values.jobs -}}
+{{- fail "--reuse-values keeps the defaults of the older chart, which lacks values of this one. Use --reset-then-reuse-values." -}}
+{{- end -}}
+{{- end -}}
+
 {{/* The metadata of an object: call it with (list $ "voter" "-the-end-of-its-name"), and perhaps annotations and labels. */}}
 {{- define "synod.metadata" -}}
 {{- $ := first . -}}
 {{- $more := concat (slice . 3) (list dict dict) -}}
-{{- if not $.Values.jobs -}}
-{{- fail "--reuse-values keeps the defaults of the older chart, which lacks values of this one. Use --reset-then-reuse-values." -}}
-{{- end -}}
+{{- include "synod.refuseOlderValues" $ -}}
 name: {{ include "synod.name" $ }}{{ index . 2 }}
 namespace: {{ $.Release.Namespace | quote }}
 labels: {{- merge (include "synod.labels" (slice . 0 2) | fromYaml) (index $more 1) $.Values.commonLabels | toYaml | nindent 2 }}

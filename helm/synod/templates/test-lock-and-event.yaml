@@ -1,6 +1,7 @@
 # `helm test`: takes a lock and reads the event of its grant, each from any node. The pod stays, for `--logs`.
 apiVersion: v1
 kind: Pod
+{{- include "synod.refuseOlderValues" . }}
 {{- $pod := include "synod.podMetadata" (list . "job" .Values.jobs.podAnnotations) | fromYaml }}
 {{- $hook := dict "helm.sh/hook" "test" "helm.sh/hook-delete-policy" "before-hook-creation" }}
 metadata: {{- include "synod.metadata" (list . "job" "-test" (merge $hook ($pod.annotations | default dict)) $pod.labels) | nindent 2 }}
