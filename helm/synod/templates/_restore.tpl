@@ -1,4 +1,4 @@
-{{/* The init container that fills the empty volume of a founder from a backup. */}}
+{{/* The init container that fills the empty volume of a founder from a backup, or repeats that if it was interrupted. */}}
 {{- define "synod.restore" -}}
 - name: restore
   {{- include "synod.container" . | nindent 2 }}
@@ -7,7 +7,10 @@
     - -ec
     - |
       node=$$((${POD_NAME##*-} + 1))
-      if [ "$node" -gt {{ include "synod.founders" . }} ] || ls -A /var/lib/synod | grep -qvx lost+found; then exit; fi
+      if [ "$node" -gt {{ include "synod.founders" . }} ]; then exit; fi
+      if ls -A /var/lib/synod | grep -qvxF -e lost+found -e in-use -e identity.new; then
+        grep -qsx stage=restoring /var/lib/synod/identity || exit 0
+      fi
       {{- if not .Values.restore.claim }}
       echo "waiting for $BACKUP"
       until [ -f "$BACKUP" ]; do sleep 1; done

@@ -726,7 +726,10 @@ spec:
             - -ec
             - |
               node=$$((${POD_NAME##*-} + 1))
-              if [ "$node" -gt 3 ] || ls -A /var/lib/synod | grep -qvx lost+found; then exit; fi
+              if [ "$node" -gt 3 ]; then exit; fi
+              if ls -A /var/lib/synod | grep -qvxF -e lost+found -e in-use -e identity.new; then
+                grep -qsx stage=restoring /var/lib/synod/identity || exit 0
+              fi
               exec synod restore "$BACKUP" --data-dir=/var/lib/synod --node-id="$node" "$@"
             - restore
           args:
