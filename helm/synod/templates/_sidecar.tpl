@@ -27,8 +27,14 @@ initContainers:
       - {name: SERVER_PORT, value: "7171"}
       - {name: MANAGEMENT_SERVER_ADDRESS, value: "0.0.0.0"}
       - {name: MANAGEMENT_SERVER_PORT, value: "7173"}
-      {{- with include "synod.callerSettings" $ }}
-      {{- trim . | nindent 6 }}
+      {{- $ofTokens := list }}
+      {{- range $name, $value := $.Values.settings }}
+      {{- if or (hasPrefix "spring.security.oauth2." $name) (hasPrefix "synod.security.issuer." $name) }}
+      {{- $ofTokens = concat $ofTokens (include "synod.setting" (list $name $value) | fromYamlArray) }}
+      {{- end }}
+      {{- end }}
+      {{- with include "synod.environment" (list (include "synod.callerSettings" $) $ofTokens) }}
+      {{- . | nindent 6 }}
       {{- end }}
       {{- if ne $.Values.tls.source "none" }}
       - {name: SYNOD_PEER_SSLBUNDLE, value: peer}

@@ -176,11 +176,11 @@ data:
           - {name: SERVER_PORT, value: "7171"}
           - {name: MANAGEMENT_SERVER_ADDRESS, value: "0.0.0.0"}
           - {name: MANAGEMENT_SERVER_PORT, value: "7173"}
-          - {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
-          - {name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWKSETURI, value: "https://kubernetes.default.svc/openid/v1/jwks"}
-          - {name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES, value: "synod"}
-          - {name: SYNOD_SECURITY_ISSUER_AUTHORITY, value: /etc/synod/kubernetes/ca.crt}
-          - {name: SYNOD_SECURITY_ISSUER_TOKENFILE, value: /etc/synod/kubernetes/token}
+          - {"name":"SYNOD_SECURITY_CALLERS","value":"/etc/synod/callers/callers.yaml"}
+          - {"name":"SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_JWKSETURI","value":"https://kubernetes.default.svc/openid/v1/jwks"}
+          - {"name":"SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES","value":"synod"}
+          - {"name":"SYNOD_SECURITY_ISSUER_AUTHORITY","value":"/etc/synod/kubernetes/ca.crt"}
+          - {"name":"SYNOD_SECURITY_ISSUER_TOKENFILE","value":"/etc/synod/kubernetes/token"}
           - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/peer/tls.crt"}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/peer/tls.key"}

@@ -141,7 +141,7 @@ data:
           - {name: SERVER_PORT, value: "7171"}
           - {name: MANAGEMENT_SERVER_ADDRESS, value: "0.0.0.0"}
           - {name: MANAGEMENT_SERVER_PORT, value: "7173"}
-          - {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
+          - {"name":"SYNOD_SECURITY_CALLERS","value":"/etc/synod/callers/callers.yaml"}
           - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/peer/tls.crt"}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/peer/tls.key"}
@@ -221,7 +221,7 @@ data:
           - {name: SERVER_PORT, value: "7171"}
           - {name: MANAGEMENT_SERVER_ADDRESS, value: "0.0.0.0"}
           - {name: MANAGEMENT_SERVER_PORT, value: "7173"}
-          - {name: SYNOD_SECURITY_CALLERS, value: /etc/synod/callers/callers.yaml}
+          - {"name":"SYNOD_SECURITY_CALLERS","value":"/etc/synod/callers/callers.yaml"}
           - {name: SYNOD_PEER_SSLBUNDLE, value: peer}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/peer/tls.crt"}
           - {name: SPRING_SSL_BUNDLE_PEM_PEER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/peer/tls.key"}

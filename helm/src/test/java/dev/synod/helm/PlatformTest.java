@@ -78,6 +78,19 @@ class PlatformTest {
         assertThat(ofVoter).hasSize(5).isSubsetOf(sidecar.getInitContainers().getFirst().getEnv());
     }
 
+    @Test
+    void aSidecarChecksTokensByTheVotersSettings() {
+        var jwt = "settings.spring\\.security\\.oauth2\\.resourceserver\\.jwt\\.";
+        var values = Map.of(jwt + "issuer-uri", "https://issuer.example", jwt + "audiences", "other");
+        var sidecars = Webhook.sidecars(Manifests.read(Chart.rendered("everything", values)));
+        var sidecar = Serialization.unmarshal(sidecars.getData().get("second.yaml"), PodSpec.class);
+
+        assertThat(sidecar.getInitContainers().getFirst().getEnv())
+                .filteredOn(variable -> variable.getName().matches(".*_JWT_(ISSUERURI|AUDIENCES)"))
+                .extracting(variable -> variable.getValue())
+                .containsExactlyInAnyOrder("https://issuer.example", "other");
+    }
+
     private static List<PodTemplateSpec> pods(Manifests release) {
         return release.all().stream().flatMap(PlatformTest::podOf).toList();
     }
