@@ -3,6 +3,7 @@ What Kubernetes has of this release, as JSON. All of it is empty if a tool rende
   voters, founders, clusterId, restored, journal: of the cluster that runs, or whose data an uninstall has left
   claim: the StatefulSet's template for volumes, and size: its size as the values wrote it
   runs: whether there is a StatefulSet or a pod
+  hasPods: whether a pod is there and does not end
   voting: the numbers of the pods that are ready, and tls: their tls.source
 */}}
 {{- define "synod.found" -}}
@@ -23,6 +24,7 @@ What Kubernetes has of this release, as JSON. All of it is empty if a tool rende
   {{- $pod := lookup "v1" "Pod" $namespace (printf "%s-%d" $name .) -}}
   {{- if and $pod (not $pod.metadata.deletionTimestamp) -}}
     {{- $_ := set $found "runs" true -}}
+    {{- $_ := set $found "hasPods" true -}}
     {{- if include "synod.isReady" $pod -}}
       {{- $_ := set $found "voting" (append $found.voting (toString .)) -}}
       {{- $_ := set $found "tls" (append $found.tls (include "synod.tlsOf" $pod)) -}}
@@ -41,10 +43,12 @@ What Kubernetes has of this release, as JSON. All of it is empty if a tool rende
   {{- $_ := set $found "claim" (dig "spec" "volumeClaimTemplates" list . | first) -}}
   {{- $_ := set $found "size" (get $annotations "synod.dev/size") -}}
   {{- /* Release 0.1.0 has no record. */ -}}
-  {{- $found = merge $found (dict
-      "voters" (get $annotations "synod.dev/voters")
-      "founders" (get $annotations "synod.dev/founders")
-      "clusterId" (printf "%s.%s" $namespace $name)) -}}
+  {{- with get $annotations "synod.dev/voters" -}}
+    {{- $found = merge $found (dict
+        "voters" .
+        "founders" (get $annotations "synod.dev/founders")
+        "clusterId" (printf "%s.%s" $namespace $name)) -}}
+  {{- end -}}
 {{- end -}}
 {{- toJson $found -}}
 {{- end -}}

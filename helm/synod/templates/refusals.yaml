@@ -27,17 +27,18 @@
 {{- /*
 Kubernetes restarts the last pod first, and waits until it is ready. It does not wait for a lower one that is away, and
 an update ignores the disruption budget. So only the last pods may be away, and none of those that stay if others leave.
+If no pod votes, the last one would wait for ever for the others, which Kubernetes does not replace before it is ready.
 */}}
 {{- if and $found.runs (not .Values.voters.stopped) (not .Values.voters.repair) }}
 {{- $away := list }}
-{{- $isUnsafe := false }}
+{{- $isUnsafe := and $found.hasPods (not $found.voting) (gt $before 1) }}
 {{- range until (min $before $count | int) }}
 {{- $votes := has (toString .) $found.voting }}
 {{- if not $votes }}{{ $away = append $away (printf "%s-%d" $name .) }}{{ end }}
 {{- if and $away (or $votes (gt $before $count)) }}{{ $isUnsafe = true }}{{ end }}
 {{- end }}
 {{- if $isUnsafe }}
-{{- fail (printf "%s does not vote, and this upgrade could stop another voter. Nothing was changed. Wait until all pods are ready. If this upgrade is the repair: 1. Add --set voters.repair=true, which restarts no pod. 2. Run '%s delete pod %s', and wait until it is ready. 3. Upgrade with --set voters.repair=false." (join " and " $away) $kubectl (join " " $away)) }}
+{{- fail (printf "%s does not vote, and this upgrade could stop another voter or never end. Nothing was changed. Wait until all pods are ready. If this upgrade is the repair: 1. Add --set voters.repair=true, which restarts no pod. 2. Run '%s delete pod %s', and wait until it is ready. 3. Upgrade with --set voters.repair=false." (join " and " $away) $kubectl (join " " $away)) }}
 {{- end }}
 {{- end }}
 {{- if and (not .Values.voters.stopped) (gt (max $before $count) 1) }}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,35 @@ class UpgradesTest {
         assertThat(rendered("").jobsAt("pre-upgrade").getFirst().getArgs())
                 .anyMatch(word -> word.startsWith("synod-1."))
                 .noneMatch(word -> word.startsWith("synod-2."));
+    }
+
+    /** As after an install with a wrong image: the last pod would be replaced, and wait for the others for ever. */
+    @Test
+    void anUpgradeWhileNoPodVotesIsARepair() {
+        Cluster.installs("three-voters", Map.of());
+        IntStream.range(0, 3).forEach(Cluster::doesNotVote);
+
+        isRefused("", "--set voters.repair=true", "delete pod synod-0 synod-1 synod-2");
+        assertThat(rendered("voters.repair=true").jobsAt("pre-upgrade")).isEmpty();
+        Cluster.loses("pods");
+        assertThat(rendered("").jobsAt("pre-upgrade")).isEmpty();
+    }
+
+    @Test
+    void aVoterWithoutAJournalKeepsItsClusterId() {
+        var values = "voters.count=1 voters.alone=true storage.journal=none storage.mayBeLost=true clusterId=mine";
+        Cluster.runs(rendered(values));
+        Cluster.doesNotVote(0);
+
+        assertThat(rendered(values).settings()).containsEntry("SYNOD_CLUSTER_ID", "mine");
+    }
+
+    /** With --reuse-values, the defaults are those of the chart that was installed. */
+    @Test
+    void valuesOfTheFirstChartAreRefusedWithTheRightOption() throws Exception {
+        var command = "template synod --set=security.open=true,jobs=null,backup=null,restore=null";
+
+        assertThat(new Program("helm").refusal(command.split(" "))).contains("Use --reset-then-reuse-values");
     }
 
     @Test
