@@ -90,6 +90,7 @@
     <!-- The command line. -->
     <picocli.version>4.7.7</picocli.version>
     <!-- The API's page: makes it, and shows it. -->
+    <json-schema-validator.version>3.0.0</json-schema-validator.version>
     <springdoc.version>3.1.1</springdoc.version>
     <swagger-ui.version>5.32.14</swagger-ui.version>
     <!-- The dashboard's diagrams and charts. -->
@@ -185,7 +186,7 @@
       </dependency>
       <dependency>
         <groupId>org.springdoc</groupId>
-        <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+        <artifactId>springdoc-openapi-starter-webflux-api</artifactId>
         <version>${springdoc.version}</version>
       </dependency>
       <dependency>

@@ -1,22 +1,14 @@
-# Defaults of an instance. The defaults of synod.* are in SynodServerProperties. Settings of Spring MVC and Tomcat that
-# the API needs are in rest.properties.
+# Defaults of an instance. The defaults of synod.* are in SynodServerProperties.
 server:
   port: 7171
   address: 127.0.0.1
   shutdown: graceful
-  forward-headers-strategy: none # in Kubernetes, any pod could otherwise choose its address in the audit log
   max-http-request-header-size: 16KB # room for a causal context of 2 KiB and a token; HeapLimits depends on it
-  tomcat:
-    max-connections: 16384 # each stream and long poll needs one; HeapLimits may lower this
-    accept-count: 1024
-    connection-timeout: 10s
-    keep-alive-timeout: 75s
-    max-keep-alive-requests: -1 # a new connection costs more than a request
-    mbeanregistry.enabled: false
 
 spring:
   application.name: synod
   threads.virtual.enabled: true
+  web.resources.add-mappings: false # only OpenApiController serves files
   lifecycle.timeout-per-shutdown-phase: 6s # a stopping instance waits for its requests, which take up to 5 s
   autoconfigure.exclude: # not used; they would slow down the start
     - org.springframework.boot.actuate.autoconfigure.audit.AuditAutoConfiguration
@@ -34,17 +26,18 @@ spring:
     - org.springframework.boot.micrometer.metrics.autoconfigure.task.TaskExecutorMetricsAutoConfiguration
     - org.springframework.boot.micrometer.observation.autoconfigure.ScheduledTasksObservationAutoConfiguration
     # With a callers file, ApiSecurity imports those that it needs.
+    - org.springframework.boot.security.autoconfigure.ReactiveUserDetailsServiceAutoConfiguration
     - org.springframework.boot.security.autoconfigure.SecurityAutoConfiguration
-    - org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration
-    - org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration
-    - org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterAutoConfiguration
-    - org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration
+    - org.springframework.boot.security.autoconfigure.actuate.web.reactive.ReactiveManagementWebSecurityAutoConfiguration
+    - org.springframework.boot.security.autoconfigure.web.reactive.ReactiveWebSecurityAutoConfiguration
     - org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration
-    - org.springframework.boot.security.oauth2.server.resource.autoconfigure.web.OAuth2ResourceServerWebSecurityAutoConfiguration
-    - org.springframework.boot.servlet.autoconfigure.MultipartAutoConfiguration
-    - org.springframework.boot.tomcat.autoconfigure.metrics.TomcatMetricsAutoConfiguration
-    # Its filter would observe every request, which is expensive.
-    - org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration
+    - org.springframework.boot.security.oauth2.server.resource.autoconfigure.reactive.ReactiveOAuth2ResourceServerAutoConfiguration
+    - org.springframework.boot.security.oauth2.server.resource.autoconfigure.web.reactive.ReactiveOAuth2ResourceServerWebSecurityAutoConfiguration
+    # WebFlux serves only pages and probes. They take no bodies, and the API answers and counts their failures.
+    - org.springframework.boot.webflux.autoconfigure.ReactiveMultipartAutoConfiguration
+    - org.springframework.boot.webflux.autoconfigure.WebFluxObservationAutoConfiguration
+    - org.springframework.boot.webflux.autoconfigure.WebSessionIdResolverAutoConfiguration
+    - org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration
 
 management:
   endpoints:
@@ -68,7 +61,8 @@ management:
 
 logging:
   # Lines of Synod have the form key=value and no logger name. Lines of other libraries name their logger.
-  pattern.console: '%d{yyyy-MM-dd''T''HH:mm:ss.SSSXXX} %-5level %replace(%logger ){''^dev\.synod\..* $'',''''}%m%n%wEx'
+  # An exception may quote a caller. So each line of it is indented, and has no character that a terminal obeys.
+  pattern.console: '%d{yyyy-MM-dd''T''HH:mm:ss.SSSXXX} %-5level %replace(%logger ){''^dev\.synod\..* $'',''''}%m%n%replace(%replace(%wEx){''(?m)^(?=\S)'',''  ''}){''[\p{Cc}\p{Cf}&&[^\t\n]]'',''?''}'
   level:
     root: warn
     dev.synod: info
@@ -79,11 +73,4 @@ logging:
     # Synod itself reports a failed start in one line.
     org.springframework.boot.SpringApplication: off
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: off
-    org.apache.catalina.loader.WebappClassLoaderBase: error # it warns of the threads that then still run
-    org.springframework.boot.tomcat.servlet.DeferredServletContainerInitializers: off
-    org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
-    org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext: error
-    org.springframework.web.servlet.PageNotFound: error # the client gets a problem response
-    org.springframework.boot.webmvc.autoconfigure.WelcomePageHandlerMapping: error # it warns of each malformed Accept
-    org.apache.tomcat.util.net.SSLUtilBase: error # it warns about optional client certificates
-    org.apache.tomcat.util.net.TLSClientHelloExtractor: error # any client can make it warn, with a large hello
+    org.springframework.boot.web.server.reactive.context: error

@@ -146,9 +146,7 @@ class KnownApplicationIT {
                         directory,
                         List.of(
                                 "--logging.level.dev.synod=trace",
-                                "--server.tomcat.accesslog.enabled=true",
-                                "--server.tomcat.accesslog.buffered=false", // the server is killed
-                                "--server.tomcat.accesslog.directory=" + directory,
+                                "--synod.audit.file=" + directory.resolve("audit.log"),
                                 "--synod.security.callers=" + directory.resolve("callers.yaml"),
                                 "--spring.ssl.bundle.jks.api.keystore.location=" + directory.resolve("key.p12").toUri(),
                                 "--spring.ssl.bundle.jks.api.keystore.password=" + PASSWORD,

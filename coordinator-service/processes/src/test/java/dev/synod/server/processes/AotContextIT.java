@@ -32,7 +32,7 @@ class AotContextIT {
     private static final String DRAWN = "starts with the context that the build prepared";
 
     /** Has no effect, and might have had one for all that the build knows. */
-    private static final String UNFORESEEN = "--server.tomcat.accept-count=256";
+    private static final String UNFORESEEN = "--server.shutdown=graceful";
 
     /** Its token is shop-secret. */
     private static final String CALLERS = """

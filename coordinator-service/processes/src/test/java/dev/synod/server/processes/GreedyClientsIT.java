@@ -39,7 +39,7 @@ class GreedyClientsIT {
     private static final String WIDE = "\uD83D\uDE00";
 
     /** Treats those that read nothing like readers that take just enough to stay. */
-    private static final String PATIENT = "-Dserver.tomcat.connection-timeout=10m";
+    private static final String PATIENT = "-Dsynod.http.connection-timeout=10m";
 
     private final int port = Ports.free();
     private InstanceProcess node = withOption("-Xmx256m");

@@ -19,13 +19,13 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
-import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +38,16 @@ public final class OpenTelemetryTracing implements Tracing {
 
     private static final int SERVER_ERROR = 500;
 
-    private static final TextMapGetter<HttpServletRequest> HEADERS = new TextMapGetter<>() {
+    private static final TextMapGetter<Function<String, @Nullable String>> HEADERS = new TextMapGetter<>() {
 
         @Override
-        public Iterable<String> keys(HttpServletRequest request) {
+        public Iterable<String> keys(Function<String, @Nullable String> headers) {
             return List.of(); // the propagator asks for the headers that it knows
         }
 
         @Override
-        public @Nullable String get(@Nullable HttpServletRequest request, String name) {
-            return request == null ? null : request.getHeader(name);
+        public @Nullable String get(@Nullable Function<String, @Nullable String> headers, String name) {
+            return headers == null ? null : headers.apply(name);
         }
     };
 
@@ -78,12 +78,12 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
-    public RequestSpan begin(HttpServletRequest request) {
-        var caller = W3CTraceContextPropagator.getInstance().extract(Context.root(), request, HEADERS);
+    public RequestSpan begin(String path, Function<String, @Nullable String> headers) {
+        var caller = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADERS);
         var span = tracer.spanBuilder("request")
                 .setParent(caller)
                 .setSpanKind(SpanKind.SERVER)
-                .setAttribute("url.path", request.getRequestURI())
+                .setAttribute("url.path", path)
                 .startSpan();
         return span.isRecording() ? new RecordedSpan(span) : RequestSpan.NONE;
     }

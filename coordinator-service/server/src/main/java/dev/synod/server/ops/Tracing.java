@@ -4,9 +4,10 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.Outcome;
 import dev.synod.node.port.Answer;
 import dev.synod.service.CommandTracer;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Records requests and their commands as traces. This one records nothing, and costs nothing. */
 public interface Tracing extends CommandTracer, AutoCloseable {
@@ -14,7 +15,7 @@ public interface Tracing extends CommandTracer, AutoCloseable {
     Tracing OFF = new Tracing() {};
 
     /** Begins the span of a request of the API. */
-    default RequestSpan begin(HttpServletRequest request) {
+    default RequestSpan begin(String path, Function<String, @Nullable String> headers) {
         return RequestSpan.NONE;
     }
 

@@ -16,17 +16,16 @@ import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.rest.http.UnreadAnswers;
-import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.ElectionService;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.stereotype.Controller;
@@ -67,7 +66,7 @@ class ElectionController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_ELECTIONS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the elections that have candidates, by name.", body = ElectionPage.class)
-    Result<ElectionPage> list(HttpServletRequest request) {
+    Result<ElectionPage> list(RestRequest request) {
         return elections.elections(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -90,7 +89,7 @@ class ElectionController {
             @PathVariable String election,
             @PathVariable String candidate,
             @RequestBody CandidateRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return elections.enter(election, candidate, body, contexts.knowing(request));
     }
 
@@ -102,7 +101,7 @@ class ElectionController {
                     + "also if the candidate is gone.",
             status = 204)
     Result<Result.Done> withdraw(
-            @PathVariable String election, @PathVariable String candidate, HttpServletRequest request) {
+            @PathVariable String election, @PathVariable String candidate, RestRequest request) {
         return elections.withdraw(election, candidate, contexts.knowing(request));
     }
 
@@ -114,7 +113,7 @@ class ElectionController {
                     "Shows an election. With `wait`: after the next change of leader, or unchanged if none came in "
                             + "time.",
             body = Election.class)
-    Result<Election> show(@PathVariable String election, HttpServletRequest request) {
+    Result<Election> show(@PathVariable String election, RestRequest request) {
         return elections.election(
                 election,
                 ApiParameter.AFTER_POSITION.in(request),
@@ -129,7 +128,7 @@ class ElectionController {
             description = "Tells a new leader since when its predecessor may have been dead, if that one's session "
                     + "has expired. Work that was due since then may be undone.",
             body = Vacancy.class)
-    Result<Vacancy> vacancy(@PathVariable String election, HttpServletRequest request) {
+    Result<Vacancy> vacancy(@PathVariable String election, RestRequest request) {
         return elections.vacancy(election, contexts.of(request));
     }
 
@@ -140,10 +139,10 @@ class ElectionController {
             description = "Streams an election as server-sent events: its state now, and after each change of leader. "
                     + "With Last-Event-ID: only later changes. After a restore, it begins with the current state.",
             body = Election.class)
-    Reply stream(@PathVariable String election, HttpServletRequest request) {
+    Reply stream(@PathVariable String election, RestRequest request) {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID);
         var stream = new ElectionStream(
-                elections, mapper, election, last, contexts.of(request), unread, ClientConnection.of(request));
+                elections, mapper, election, last, contexts.of(request), unread, request.connection());
         return streams.open(stream, elections.overloaded());
     }
 
@@ -154,8 +153,8 @@ class ElectionController {
             body = Election.class,
             problems = ProblemType.NO_SUCH_CANDIDATE)
     Result<Election> transfer(
-            @PathVariable String election, @RequestBody TransferLeadRequest body, HttpServletRequest request) {
-        return elections.transfer(election, body, Caller.of(request).name(), contexts.of(request));
+            @PathVariable String election, @RequestBody TransferLeadRequest body, RestRequest request) {
+        return elections.transfer(election, body, request.caller().name(), contexts.of(request));
     }
 
     /**

@@ -8,13 +8,12 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.ExplanationService;
 import dev.synod.service.ProblemService;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -43,8 +42,8 @@ class ExplanationController {
                     + "read. Only the president knows which sessions will end soon.",
             body = ProblemList.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<ProblemList> problems(HttpServletRequest request) {
-        return problems.problems(Caller.of(request)::mayRead, contexts.of(request));
+    Result<ProblemList> problems(RestRequest request) {
+        return problems.problems(request.caller()::mayRead, contexts.of(request));
     }
 
     @GetMapping("/locks/{lock}/explanation")
@@ -55,8 +54,8 @@ class ExplanationController {
             description = "Explains why a lock is not free: who holds it since when, and what the holder waits for.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> lock(@PathVariable String lock, HttpServletRequest request) {
-        return explanations.lock(lock, Caller.of(request)::mayRead, contexts.of(request));
+    Result<Explanation> lock(@PathVariable String lock, RestRequest request) {
+        return explanations.lock(lock, request.caller()::mayRead, contexts.of(request));
     }
 
     @GetMapping("/elections/{election}/explanation")
@@ -67,8 +66,8 @@ class ExplanationController {
             description = "Explains who leads an election, how it came to that, and why no other candidate leads.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> election(@PathVariable String election, HttpServletRequest request) {
-        return explanations.election(election, Caller.of(request)::mayRead, contexts.of(request));
+    Result<Explanation> election(@PathVariable String election, RestRequest request) {
+        return explanations.election(election, request.caller()::mayRead, contexts.of(request));
     }
 
     @GetMapping("/jobs/{job}/explanation")
@@ -80,8 +79,8 @@ class ExplanationController {
                     + "Without `firing`: for its newest run.",
             body = Explanation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<Explanation> job(@PathVariable String job, HttpServletRequest request) {
+    Result<Explanation> job(@PathVariable String job, RestRequest request) {
         return explanations.job(
-                job, ApiParameter.FIRING.in(request), Caller.of(request)::mayRead, contexts.of(request));
+                job, ApiParameter.FIRING.in(request), request.caller()::mayRead, contexts.of(request));
     }
 }

@@ -10,12 +10,12 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LockWaitMetrics;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -32,10 +32,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/locks/{lock}/holds/{hold}")
 class HoldController {
 
-    /**
-     * How often a waiting request checks that its client is still connected. If not, the client loses its place in the
-     * queue.
-     */
+    /** How often a waiting request checks that this instance is not closing, and that its client still listens. */
     static final Duration LOOK_UP = Duration.ofMillis(250);
 
     private final LockService locks;
@@ -68,7 +65,7 @@ class HoldController {
             @PathVariable String lock,
             @PathVariable String hold,
             @RequestBody HoldRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return waits.measure(
                 contexts.knowing(request, LOOK_UP),
                 context -> locks.acquire(lock, hold, body, context),
@@ -79,7 +76,7 @@ class HoldController {
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_LOCKS)
     @ApiOperation(description = "Shows a hold.", body = Hold.class, problems = ProblemType.NO_SUCH_HOLD)
-    Result<Hold> show(@PathVariable String lock, @PathVariable String hold, HttpServletRequest request) {
+    Result<Hold> show(@PathVariable String lock, @PathVariable String hold, RestRequest request) {
         return locks.hold(lock, hold, contexts.of(request));
     }
 
@@ -97,7 +94,7 @@ class HoldController {
             status = 204,
             problems = {ProblemType.STALE_FENCING_TOKEN, ProblemType.HOLD_CONFLICT, ProblemType.NOT_UPGRADED})
     Deferred<Result<Result.Done>> release(
-            @PathVariable String lock, @PathVariable String hold, HttpServletRequest request) {
+            @PathVariable String lock, @PathVariable String hold, RestRequest request) {
         var token = ApiParameter.FENCING_TOKEN.in(request);
         var context = contexts.knowing(request);
         return ApiParameter.KEEP_FOR.in(request)
@@ -115,7 +112,7 @@ class HoldController {
             @PathVariable String lock,
             @PathVariable String hold,
             @RequestBody(required = false) @Nullable EmptyRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return locks.renew(lock, hold, contexts.of(request));
     }
 }

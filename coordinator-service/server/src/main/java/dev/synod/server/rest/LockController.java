@@ -9,14 +9,13 @@ import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,7 +39,7 @@ class LockController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_LOCKS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the locks that have holders or waiting clients, by name.", body = LockPage.class)
-    Result<LockPage> list(HttpServletRequest request) {
+    Result<LockPage> list(RestRequest request) {
         return locks.locks(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -48,7 +47,7 @@ class LockController {
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_LOCKS)
     @ApiOperation(description = "Shows a lock, its holders and its queue.", body = Lock.class)
-    Deferred<Result<Lock>> show(@PathVariable String lock, HttpServletRequest request) {
+    Deferred<Result<Lock>> show(@PathVariable String lock, RestRequest request) {
         return locks.lock(lock, contexts.of(request));
     }
 
@@ -59,7 +58,7 @@ class LockController {
             description = "Checks whether a fencing token belongs to a current holder.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
-    Deferred<Result<Result.Done>> check(@PathVariable String lock, HttpServletRequest request) {
+    Deferred<Result<Result.Done>> check(@PathVariable String lock, RestRequest request) {
         return locks.check(lock, ApiParameter.FENCING_TOKEN.in(request), contexts.of(request));
     }
 
@@ -71,8 +70,8 @@ class LockController {
                     + " With a fencing token: only if a holder has it.",
             status = 204,
             problems = {ProblemType.NOT_UPGRADED, ProblemType.STALE_FENCING_TOKEN})
-    Result<Result.Done> breakLock(@PathVariable String lock, HttpServletRequest request) {
-        var reason = new OperatorReason(Caller.of(request).name(), ApiParameter.REASON.in(request));
+    Result<Result.Done> breakLock(@PathVariable String lock, RestRequest request) {
+        var reason = new OperatorReason(request.caller().name(), ApiParameter.REASON.in(request));
         return locks.breakLock(lock, ApiParameter.FENCING_TOKEN.in(request), reason, contexts.of(request));
     }
 }

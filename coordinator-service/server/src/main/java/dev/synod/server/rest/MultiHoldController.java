@@ -11,15 +11,13 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LockWaitMetrics;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Authorization;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.LockService;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -65,7 +63,7 @@ class MultiHoldController {
                 ProblemType.TOO_MANY_REQUESTS
             })
     Deferred<Result<MultiHold>> put(
-            @PathVariable String hold, @RequestBody MultiHoldRequest body, HttpServletRequest request) {
+            @PathVariable String hold, @RequestBody MultiHoldRequest body, RestRequest request) {
         return waits.measure(
                 contexts.knowing(request, HoldController.LOOK_UP),
                 context -> locks.acquireAll(hold, body, context),
@@ -77,10 +75,10 @@ class MultiHoldController {
     @RequiresRight(value = Operation.READ_LOCKS, to = RequiresRight.Scope.NAMES_IN_STATE)
     @ApiOperation(
             description = "Shows a hold of several locks.", body = MultiHold.class, problems = ProblemType.NO_SUCH_HOLD)
-    Result<MultiHold> show(@PathVariable String hold, HttpServletRequest request) {
+    Result<MultiHold> show(@PathVariable String hold, RestRequest request) {
         return locks.multiHold(hold, contexts.of(request)).map(found -> {
             var names = found.locks().stream().map(MultiHold.Share::lock).toList();
-            Authorization.requireEach(request, Operation.READ_LOCKS, names);
+            request.requireEach(Operation.READ_LOCKS, names);
             return found;
         });
     }
@@ -94,8 +92,8 @@ class MultiHoldController {
                     + " gone.",
             status = 204,
             problems = ProblemType.STALE_FENCING_TOKEN)
-    Deferred<Result<Result.Done>> release(@PathVariable String hold, HttpServletRequest request) {
-        if (Caller.of(request).mayAll(Operation.ACQUIRE_LOCKS, "")) {
+    Deferred<Result<Result.Done>> release(@PathVariable String hold, RestRequest request) {
+        if (request.caller().mayAll(Operation.ACQUIRE_LOCKS, "")) {
             return releaseAll(hold, request);
         }
         return Deferred.blocking(() -> {
@@ -104,7 +102,7 @@ class MultiHoldController {
         });
     }
 
-    private Deferred<Result<Result.Done>> releaseAll(String hold, HttpServletRequest request) {
+    private Deferred<Result<Result.Done>> releaseAll(String hold, RestRequest request) {
         return locks.releaseAll(hold, ApiParameter.FENCING_TOKEN.in(request), contexts.knowing(request));
     }
 
@@ -117,7 +115,7 @@ class MultiHoldController {
     Result<MultiHold> renew(
             @PathVariable String hold,
             @RequestBody(required = false) @Nullable EmptyRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         requireRight(hold, request);
         return locks.renewAll(hold, contexts.of(request));
     }
@@ -126,13 +124,13 @@ class MultiHoldController {
      * Refuses a caller that lacks the right to one of the hold's locks. A caller with the right to all locks needs no
      * request to the node; without a callers file, every caller has it. For others, this waits for the node.
      */
-    private void requireRight(String hold, HttpServletRequest request) {
-        if (Caller.of(request).mayAll(Operation.ACQUIRE_LOCKS, "")) {
+    private void requireRight(String hold, RestRequest request) {
+        if (request.caller().mayAll(Operation.ACQUIRE_LOCKS, "")) {
             return;
         }
         switch (locks.locksOf(hold, contexts.of(request))) {
             case Result.Ok<List<String>> held ->
-                Authorization.requireEach(request, Operation.ACQUIRE_LOCKS, held.body());
+                request.requireEach(Operation.ACQUIRE_LOCKS, held.body());
             case Result.Failed<List<String>> failed -> throw new InvalidRequestException(failed.problem());
         }
     }

@@ -8,15 +8,15 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.reactive.config.ResourceHandlerRegistry;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
 
 /**
  * Serves the OpenAPI document, and Swagger UI that shows it. The document is a file; {@code OpenApiTest} generates it
  * from the endpoints.
  */
 @Controller
-class OpenApiController implements WebMvcConfigurer {
+class OpenApiController implements WebFluxConfigurer {
 
     private static final String SHOWN = "/swagger-ui/";
 

@@ -15,12 +15,11 @@ import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Result;
 import dev.synod.service.RunService;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -47,7 +46,7 @@ class RunController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_JOBS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the jobs that have stored runs or are paused, by name.", body = JobPage.class)
-    Result<JobPage> jobs(HttpServletRequest request) {
+    Result<JobPage> jobs(RestRequest request) {
         return runs.jobs(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -58,7 +57,7 @@ class RunController {
                     + "are not run again. Succeeds also if there is no such job.",
             status = 204,
             problems = ProblemType.ALREADY_CLAIMED)
-    Result<Result.Done> delete(@PathVariable String job, HttpServletRequest request) {
+    Result<Result.Done> delete(@PathVariable String job, RestRequest request) {
         return runs.delete(job, contexts.of(request));
     }
 
@@ -69,15 +68,15 @@ class RunController {
                     + "the reason. Runs that are claimed already go on. Another reason replaces the one before.",
             body = JobPause.class,
             problems = ProblemType.TOO_MANY_REQUESTS)
-    Result<JobPause> pause(@PathVariable String job, @RequestBody PauseRequest body, HttpServletRequest request) {
-        return runs.pause(job, body, Caller.of(request).name(), contexts.of(request));
+    Result<JobPause> pause(@PathVariable String job, @RequestBody PauseRequest body, RestRequest request) {
+        return runs.pause(job, body, request.caller().name(), contexts.of(request));
     }
 
     @DeleteMapping("/{job}/pause")
     @RequiresRight(Operation.PAUSE_JOBS)
     @ApiOperation(description = "Resumes a paused job. Succeeds also if it is not paused.", status = 204)
-    Result<Result.Done> resume(@PathVariable String job, HttpServletRequest request) {
-        return runs.resume(job, Caller.of(request).name(), contexts.of(request));
+    Result<Result.Done> resume(@PathVariable String job, RestRequest request) {
+        return runs.resume(job, request.caller().name(), contexts.of(request));
     }
 
     @PutMapping(path = "/{job}/runs/{firing}", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
@@ -101,7 +100,7 @@ class RunController {
             @PathVariable String job,
             @PathVariable String firing,
             @RequestBody ClaimRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return runs.claim(job, firing, body, contexts.knowing(request));
     }
 
@@ -122,7 +121,7 @@ class RunController {
             @PathVariable String job,
             @PathVariable String firing,
             @RequestBody OutcomeRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return runs.finish(job, firing, body, contexts.knowing(request));
     }
 
@@ -131,7 +130,7 @@ class RunController {
     @RequiresRight(Operation.READ_JOBS)
     @ApiOperation(description = "Shows the run of a job for one firing.", body = Run.class, problems =
             ProblemType.NO_SUCH_RUN)
-    Result<Run> show(@PathVariable String job, @PathVariable String firing, HttpServletRequest request) {
+    Result<Run> show(@PathVariable String job, @PathVariable String firing, RestRequest request) {
         return runs.run(job, firing, contexts.of(request));
     }
 
@@ -142,7 +141,7 @@ class RunController {
             description = "Lists the abandoned runs of a job that can be claimed again. With `wait`: as soon as there "
                     + "is one and a run of the job has changed after `afterPosition`, or at the end of that time.",
             body = RepeatableRuns.class)
-    Result<RepeatableRuns> repeatable(@PathVariable String job, HttpServletRequest request) {
+    Result<RepeatableRuns> repeatable(@PathVariable String job, RestRequest request) {
         return runs.repeatable(
                 job, ApiParameter.AFTER_POSITION.in(request), ApiParameter.WAIT.in(request), contexts.of(request));
     }
@@ -152,7 +151,7 @@ class RunController {
     @RequiresRight(Operation.READ_JOBS)
     @ApiOperation(
             description = "Lists the stored runs of a job, newest firing first.", body = RunPage.class)
-    Result<RunPage> list(@PathVariable String job, HttpServletRequest request) {
+    Result<RunPage> list(@PathVariable String job, RestRequest request) {
         return runs.runs(
                 job, ApiParameter.LIMIT.in(request), ApiParameter.BEFORE.in(request), contexts.of(request));
     }

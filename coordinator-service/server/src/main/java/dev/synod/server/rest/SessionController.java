@@ -13,13 +13,13 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.NameService;
 import dev.synod.service.Result;
 import dev.synod.service.SessionService;
-import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -52,7 +52,7 @@ class SessionController {
             status = 201,
             body = Session.class,
             problems = {ProblemType.IDEMPOTENCY_KEY_REUSED, ProblemType.TOO_MANY_REQUESTS})
-    Reply open(@RequestBody OpenSessionRequest body, HttpServletRequest request) {
+    Reply open(@RequestBody OpenSessionRequest body, RestRequest request) {
         var key = RequestContexts.idempotencyKey(request);
         return Reply.of(
                 sessions.open(body, key, contexts.knowing(request)),
@@ -63,7 +63,7 @@ class SessionController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_SESSIONS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists the open sessions.", body = SessionPage.class)
-    Result<SessionPage> list(HttpServletRequest request) {
+    Result<SessionPage> list(RestRequest request) {
         return sessions.sessions(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -74,7 +74,7 @@ class SessionController {
             description = "Shows a session.",
             body = Session.class,
             problems = {ProblemType.NO_SUCH_SESSION, ProblemType.SESSION_EXPIRED})
-    Result<Session> show(@PathVariable String session, HttpServletRequest request) {
+    Result<Session> show(@PathVariable String session, RestRequest request) {
         return sessions.session(session, contexts.of(request));
     }
 
@@ -89,7 +89,7 @@ class SessionController {
     Deferred<Result<Session>> keepAlive(
             @PathVariable String session,
             @RequestBody(required = false) @Nullable EmptyRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return sessions.keepAlive(session, contexts.of(request));
     }
 
@@ -111,7 +111,7 @@ class SessionController {
                 ProblemType.TOO_MANY_REQUESTS
             })
     Result<Result.Done> useNames(
-            @PathVariable String session, @RequestBody UseNamesRequest body, HttpServletRequest request) {
+            @PathVariable String session, @RequestBody UseNamesRequest body, RestRequest request) {
         return names.use(session, body, contexts.knowing(request));
     }
 
@@ -120,7 +120,7 @@ class SessionController {
     @RequiresRight(value = Operation.OPEN_SESSIONS, forceable = true)
     @ApiOperation(description =
             "Ends a session and releases everything it held. Succeeds also if the session is gone.", status = 204)
-    Result<Result.Done> close(@PathVariable String session, HttpServletRequest request) {
+    Result<Result.Done> close(@PathVariable String session, RestRequest request) {
         return sessions.close(session, contexts.knowing(request));
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A caller never waits for the disk. If too many lines wait, or the disk fails, lines are lost, and counted.
  */
-final class AuditFile implements AutoCloseable {
+public final class AuditFile implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AuditFile.class);
 
@@ -50,7 +50,7 @@ final class AuditFile implements AutoCloseable {
     private final AtomicLong reported = new AtomicLong(System.nanoTime() - REPORT_EVERY);
 
     /** @throws IllegalArgumentException if the file is a device or a directory, which must never be renamed */
-    AuditFile(Path file, AuditSettings settings) {
+    public AuditFile(Path file, AuditSettings settings) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new IllegalArgumentException("synod.audit.file is " + file + ", which is not a regular file");
         }
@@ -70,18 +70,18 @@ final class AuditFile implements AutoCloseable {
     }
 
     /** Starts the thread that writes. The caller must then call {@link #close}. */
-    void startWriting() {
+    public void startWriting() {
         writer.start();
     }
 
     /** Adds a line, without waiting. */
-    void write(String line) {
+    public void write(String line) {
         strangers.callerWrote(line.length());
         add(line);
     }
 
     /** As {@link #write}, for a request without an authenticated caller. Anybody can cause such lines. */
-    void writeOfStranger(String line) {
+    public void writeOfStranger(String line) {
         if (strangers.take(line.length())) {
             add(line);
         } else {
@@ -149,7 +149,7 @@ final class AuditFile implements AutoCloseable {
     }
 
     /** How many lines were lost since the start. */
-    long lost() {
+    public long lost() {
         return lost.get();
     }
 

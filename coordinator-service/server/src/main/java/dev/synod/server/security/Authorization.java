@@ -3,8 +3,6 @@ package dev.synod.server.security;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.service.InvalidRequestException;
-import jakarta.servlet.http.HttpServletRequest;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,12 +18,6 @@ public final class Authorization {
         });
     }
 
-    /** Throws unless the request's caller has the right to each of these names, which the audit log then shows. */
-    public static void requireEach(HttpServletRequest request, Operation operation, List<String> names) {
-        request.setAttribute(AuditFilter.NAMES, names);
-        names.forEach(name -> require(Caller.of(request), operation, name));
-    }
-
     /** Why the caller may not do this to the resource with this name; empty if it may. */
     public static Optional<Problem> refusal(Caller caller, Operation operation, String name) {
         return caller.may(operation, name)
@@ -34,26 +26,26 @@ public final class Authorization {
     }
 
     /** Throws unless the caller has the right to every name with this prefix. */
-    static void requireAll(Caller caller, Operation operation, String prefix) {
+    public static void requireAll(Caller caller, Operation operation, String prefix) {
         if (!caller.mayAll(operation, prefix)) {
             throw refused(caller, operation + ":" + prefix + "*");
         }
     }
 
     /** Throws unless the caller has the right to at least one name. */
-    static void requireAny(Caller caller, Operation operation) {
+    public static void requireAny(Caller caller, Operation operation) {
         if (caller.rights().stream().noneMatch(right -> right.deeds().contains(operation))) {
             throw refused(caller, operation.toString());
         }
     }
 
     /** Throws unless the caller may use this session. A session's id begins with the name of its process. */
-    static void requireSession(Caller caller, String session) {
+    public static void requireSession(Caller caller, String session) {
         require(caller, Operation.OPEN_SESSIONS, process(session));
     }
 
     /** The name of the session's process. */
-    static String process(String session) {
+    public static String process(String session) {
         int end = session.lastIndexOf('@');
         return end < 0 ? session : session.substring(0, end);
     }

@@ -18,65 +18,21 @@ import dev.synod.api.UseNamesRequest;
 import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.CursorRequest;
-import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.core.MethodParameter;
-import org.springframework.http.HttpInputMessage;
-import org.springframework.http.converter.HttpMessageConverter;
-import org.springframework.web.bind.annotation.ControllerAdvice;
-import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
  * Checks the rights to the names in a request's body before the endpoint runs: locks, and the processes of sessions. It
  * refuses bodies of unknown types.
  */
-@ControllerAdvice
-@ConditionalOnProperty(ApiSecurityConfiguration.FILE)
-final class BodyAuthorization extends RequestBodyAdviceAdapter {
+public final class BodyAuthorization {
 
-    private final HttpServletRequest request;
-
-    /** @param request a proxy for the request that the current thread serves */
-    BodyAuthorization(HttpServletRequest request) {
-        this.request = request;
-    }
-
-    @Override
-    public boolean supports(MethodParameter parameter, Type type, Class<? extends HttpMessageConverter<?>> converter) {
-        return true;
-    }
-
-    @Override
-    @SuppressWarnings("NullAway") // Spring passes the JSON value null, and then refuses it or takes it for no body
-    public Object afterBodyRead(
-            @Nullable Object body,
-            HttpInputMessage message,
-            MethodParameter parameter,
-            Type type,
-            Class<? extends HttpMessageConverter<?>> converter) {
-        if (body != null) {
-            authorize(request, body);
-        }
-        return body;
-    }
-
-    /** Throws unless the request's caller has the rights to the names in its body. */
-    static void authorize(HttpServletRequest request, Object body) {
-        var names = names(body);
-        if (!names.isEmpty()) {
-            request.setAttribute(AuditFilter.NAMES, names);
-        }
-        check(body, Caller.of(request));
-    }
+    private BodyAuthorization() {}
 
     /** The names of what a request is about, if they are in its body and not in its path. */
-    private static List<String> names(Object body) {
+    public static List<String> names(Object body) {
         return switch (body) {
             case OpenSessionRequest open -> open.process().stream().toList();
             case MultiHoldRequest several -> locks(several).toList();
@@ -90,7 +46,8 @@ final class BodyAuthorization extends RequestBodyAdviceAdapter {
                 .flatMap(share -> share.lock().stream());
     }
 
-    static void check(Object body, Caller caller) {
+    /** Throws unless the caller has the rights to the names in the body. */
+    public static void check(Object body, Caller caller) {
         switch (body) {
             case OpenSessionRequest open -> process(caller, open.process());
             case HoldRequest hold -> owner(caller, hold.session(), hold.process(), hold.open());

@@ -1,7 +1,6 @@
 package dev.synod.server.security;
 
 import dev.synod.api.Subject;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 
 /**
@@ -14,25 +13,8 @@ public record Caller(String name, List<Right> rights) {
     /** Every client of an instance without a callers file; it may do everything. */
     public static final Caller ANYBODY = new Caller("anonymous", List.of(Right.EVERYTHING));
 
-    private static final String ATTRIBUTE = Caller.class.getName();
-
     public Caller {
         rights = List.copyOf(rights);
-    }
-
-    /** The caller that sent this request. */
-    public static Caller of(HttpServletRequest request) {
-        return request.getAttribute(ATTRIBUTE) instanceof Caller caller ? caller : ANYBODY;
-    }
-
-    /** Whether a caller was authenticated for this request. */
-    static boolean hasSent(HttpServletRequest request) {
-        return request.getAttribute(ATTRIBUTE) instanceof Caller;
-    }
-
-    /** Stores this caller in the request. */
-    public void sent(HttpServletRequest request) {
-        request.setAttribute(ATTRIBUTE, this);
     }
 
     public boolean may(Operation operation, String name) {

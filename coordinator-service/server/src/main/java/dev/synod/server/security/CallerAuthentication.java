@@ -2,9 +2,7 @@ package dev.synod.server.security;
 
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.server.rest.http.Permission;
 import dev.synod.server.security.VerifiedJwts.Claims;
-import jakarta.servlet.http.HttpServletRequest;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -21,10 +19,8 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.CredentialsExpiredException;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -32,12 +28,10 @@ import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException
 import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
-import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
-import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
 import org.springframework.util.StringUtils;
 
 /** Finds the caller by a bearer token, a JWT, or a client certificate. */
-final class CallerAuthentication implements AuthenticationManager {
+public final class CallerAuthentication {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallerAuthentication.class);
     private static final int DNS_NAME = 2;
@@ -66,15 +60,21 @@ final class CallerAuthentication implements AuthenticationManager {
         this.certificates = certificates;
     }
 
-    @Override
-    public Authentication authenticate(Authentication shown) {
-        var proofs =
-                switch (shown) {
-                    case BearerTokenAuthenticationToken bearer -> bearing(bearer.getToken());
-                    case PreAuthenticatedAuthenticationToken token
-                    when token.getDetails() instanceof X509Certificate[] chain -> presenting(List.of(chain));
-                    default -> new Proofs(List.of(), now -> true);
-                };
+    /**
+     * Finds the caller of a bearer token. It may wait for the keys of a JWT's issuer.
+     *
+     * @throws AuthenticationException with the reason if there is none
+     */
+    public Authenticated authenticate(String secret) {
+        return authenticate(bearing(secret));
+    }
+
+    /** The same for the certificates that a handshake has accepted. Never blocks. */
+    public Authenticated authenticate(List<X509Certificate> chain) {
+        return authenticate(chain.isEmpty() ? new Proofs(List.of(), now -> true) : presenting(chain));
+    }
+
+    private Authenticated authenticate(Proofs proofs) {
         return switch (file.callers().authenticate(proofs.credentials(), Instant.now())) {
             case CallerLookup.Known(var caller) -> authenticated(caller, proofs);
             case CallerLookup.Expired() -> throw new CredentialsExpiredException("expired");
@@ -86,12 +86,12 @@ final class CallerAuthentication implements AuthenticationManager {
     }
 
     /** Empty if the token is not valid, or if only an issuer can tell. Never blocks. */
-    Optional<Authentication> authenticateAtOnce(String secret) {
+    public Optional<Authenticated> authenticateAtOnce(String secret) {
         return bearingAtOnce(secret, hash -> verified.find(hash, Instant.now())).flatMap(this::knownAtOnce);
     }
 
     /** Whether a token counted when it was last checked. Never blocks. Its request must still be authenticated. */
-    boolean isKnown(String secret, Instant now) {
+    public boolean isKnown(String secret, Instant now) {
         return bearingAtOnce(secret, hash -> verified.findLast(hash, now)).flatMap(this::knownAtOnce).isPresent();
     }
 
@@ -103,29 +103,14 @@ final class CallerAuthentication implements AuthenticationManager {
                 : Optional.of(bearingToken(hash));
     }
 
-    /** The same for a certificate that a handshake has accepted. */
-    Optional<Authentication> authenticateAtOnce(List<X509Certificate> chain) {
-        return knownAtOnce(presenting(chain));
-    }
-
-    private Optional<Authentication> knownAtOnce(Proofs proofs) {
+    private Optional<Authenticated> knownAtOnce(Proofs proofs) {
         return file.callers().authenticate(proofs.credentials(), Instant.now()) instanceof CallerLookup.Known known
                 ? Optional.of(authenticated(known.caller(), proofs))
                 : Optional.empty();
     }
 
-    private Authentication authenticated(Caller caller, Proofs proofs) {
-        Permission permission = () -> refusal(caller, proofs);
-        return new PreAuthenticatedAuthenticationToken(caller, permission, List.of());
-    }
-
-    /** Stores the caller and its {@link Permission} in the request, if this class has authenticated one. */
-    static void store(Authentication authentication, HttpServletRequest request) {
-        if (authentication.getPrincipal() instanceof Caller caller
-                && authentication.getCredentials() instanceof Permission permission) {
-            caller.sent(request);
-            request.setAttribute(Permission.ATTRIBUTE, permission);
-        }
+    private Authenticated authenticated(Caller caller, Proofs proofs) {
+        return new Authenticated(caller, () -> refusal(caller, proofs));
     }
 
     /** What a caller has shown, and whether that is still valid at some time, whatever the file says. */

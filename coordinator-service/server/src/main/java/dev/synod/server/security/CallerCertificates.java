@@ -13,7 +13,7 @@ import org.springframework.security.core.AuthenticationException;
  * Checks a caller's certificate again for each request. TLS checks it only in a full handshake. But a connection can
  * stay open for ever, and a new one can resume the session of an earlier one.
  */
-final class CallerCertificates {
+public final class CallerCertificates {
 
     private volatile Optional<X509TrustManager> authorities;
 
@@ -26,7 +26,7 @@ final class CallerCertificates {
     }
 
     /** A certificate has expired, or its authority is no longer trusted. */
-    static final class NoLongerValidException extends AuthenticationException {
+    public static final class NoLongerValidException extends AuthenticationException {
 
         private static final long serialVersionUID = 1L;
 

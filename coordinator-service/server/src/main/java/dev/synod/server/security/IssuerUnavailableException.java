@@ -3,7 +3,7 @@ package dev.synod.server.security;
 import org.springframework.security.core.AuthenticationException;
 
 /** A JWT cannot be verified now, because its issuer's keys are not available. */
-final class IssuerUnavailableException extends AuthenticationException {
+public final class IssuerUnavailableException extends AuthenticationException {
 
     private static final long serialVersionUID = 1L;
 

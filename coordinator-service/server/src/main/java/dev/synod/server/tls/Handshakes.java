@@ -67,11 +67,6 @@ public final class Handshakes {
         return pool;
     }
 
-    /** Whether this thread is for handshakes, and so must not serve a request. */
-    public static boolean ownsThisThread() {
-        return Thread.currentThread() instanceof Worker;
-    }
-
     /**
      * Runs either {@code work} or {@code close} later.
      *

@@ -1,7 +1,7 @@
 /**
  * Limits what the TLS handshake of a stranger can cost, at the ports for clients and for nodes.
  *
- * <p>Door: {@link Handshakes}; {@link HandshakeMemory}. Imports: only the JDK.
+ * <p>Door: {@link Handshakes}; {@link StrangerMemory}. Imports: only the JDK.
  *
  * <p>Read first: {@link Handshakes}.
  */

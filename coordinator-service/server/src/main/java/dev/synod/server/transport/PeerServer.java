@@ -4,8 +4,9 @@ import dev.synod.node.port.MessageSize;
 import dev.synod.node.port.NodeRelease;
 import dev.synod.node.port.PeerMessage;
 import dev.synod.paxos.NodeId;
-import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
+import dev.synod.server.tls.IncomingTls;
+import dev.synod.server.tls.StrangerMemory;
 import dev.synod.server.transport.Handshake.Reason;
 import dev.synod.server.transport.Handshake.Refusal;
 import dev.synod.server.transport.tls.PeerAuthentication;
@@ -57,8 +58,8 @@ final class PeerServer {
 
     private final LinkedHashSet<IncomingStream> strangers = new LinkedHashSet<>();
     private final AnswerBudget answers = new AnswerBudget();
-    private final Handshakes handshakes = new Handshakes();
-    private final HandshakeMemory<Channel> memory = new HandshakeMemory<>();
+    private final IncomingTls.Limits handshakes =
+            new IncomingTls.Limits(new Handshakes(), MOST_STRANGERS, new StrangerMemory<>());
     private int open;
 
     PeerServer(TransportContext transport) {
@@ -69,7 +70,7 @@ final class PeerServer {
     void opened(Channel channel) {
         var stream = new IncomingStream(transport, this);
         channel.pipeline().addLast(
-                new TlsDetection(transport, stream, engine -> new IncomingTls(engine, channel, handshakes, memory)));
+                new TlsDetection(transport, stream, engine -> new IncomingTls(engine, channel, handshakes)));
         stream.attach(channel, Optional.empty());
         strangers.add(stream);
         var _ = channel.closeFuture().addListener(_ -> strangers.remove(stream));

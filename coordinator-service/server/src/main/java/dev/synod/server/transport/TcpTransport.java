@@ -158,11 +158,6 @@ public final class TcpTransport implements Transport, AutoCloseable {
         };
     }
 
-    /** The same thread, for other sockets. What it does for them delays the messages. */
-    public NettyEventLoop eventLoop() {
-        return new NettyEventLoop(loop);
-    }
-
     /** Ignores nodes whose address {@link PeerAddress#parse} cannot read. */
     @Override
     public void connectTo(SortedMap<NodeId, String> nodes) {

@@ -1,5 +1,6 @@
 package dev.synod.server.transport;
 
+import dev.synod.server.tls.IncomingTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

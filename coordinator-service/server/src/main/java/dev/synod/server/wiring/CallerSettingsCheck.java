@@ -11,7 +11,6 @@ import org.springframework.core.env.Environment;
 /** Refuses settings of Spring with which callers would not be authenticated as the operator expects. */
 final class CallerSettingsCheck {
 
-    private static final String PREFIX = "spring.mvc.servlet.path";
     private static final String JWT = "spring.security.oauth2.resourceserver.jwt";
     private static final String KEY = "public-key-location";
     private static final String ISSUER = "issuer-uri";
@@ -25,19 +24,11 @@ final class CallerSettingsCheck {
         security.hosts().forEach(CallerSettingsCheck::refuseAddress);
         refuseUselessIssuerFiles(security.issuer(), environment);
         if (security.callers() != null) {
-            refusePrefix(environment.getProperty(PREFIX, ""));
             refuseUselessKey(environment);
             refuseAnyAudience(environment);
         } else if (Binder.get(environment).bind(JWT, Bindable.mapOf(String.class, Object.class)).isBound()) {
             throw new InvalidServerSettingException(JWT + " is set, but " + ApiSecurityConfiguration.FILE
                     + " is not. Set it to a file that says what each token's subject may do");
-        }
-    }
-
-    private static void refusePrefix(String prefix) {
-        if (!prefix.isEmpty() && !prefix.equals("/")) {
-            throw new InvalidServerSettingException(PREFIX + " is " + prefix + ", but callers are authenticated only"
-                    + " below /v1. Remove it. If you need a prefix, let a proxy add it");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.synod.node.port.RandomSource;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.TraceListener;
 import dev.synod.server.archive.CircuitBreakerArchive;
+import dev.synod.server.http.HttpSettings;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.JournalFailedException;
@@ -36,7 +37,6 @@ import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditSettings;
-import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.transport.PeerAddress;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -95,8 +95,8 @@ class NodeBeans {
     }
 
     @Bean
-    TransportEventLoop eventLoop(PeerTransport peers, Node node) {
-        return new TransportEventLoop(peers.eventLoop().orElseGet(NettyEventLoop::new), node::isStalled);
+    HttpSettings httpSettings(Environment environment) {
+        return Binder.get(environment).bindOrCreate("synod.http", SynodServerProperties.Http.class).settings();
     }
 
     @Bean

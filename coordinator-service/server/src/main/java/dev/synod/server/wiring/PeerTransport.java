@@ -5,7 +5,6 @@ import dev.synod.node.port.PeerMessage;
 import dev.synod.node.port.Transport;
 import dev.synod.paxos.KnownDisks;
 import dev.synod.paxos.NodeId;
-import dev.synod.server.transport.NettyEventLoop;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
 import dev.synod.server.transport.TransportSettings.Security;
@@ -64,11 +63,6 @@ final class PeerTransport implements Transport, AutoCloseable {
     /** See {@link TcpTransport#executor}. */
     Optional<Executor> executor() {
         return tcp.map(TcpTransport::executor);
-    }
-
-    /** See {@link TcpTransport#eventLoop}. */
-    Optional<NettyEventLoop> eventLoop() {
-        return tcp.map(TcpTransport::eventLoop);
     }
 
     @Override

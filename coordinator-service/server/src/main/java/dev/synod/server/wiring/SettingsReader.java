@@ -40,6 +40,8 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
         binder.bind("server.address", InetAddress.class);
         binder.bind(OPERATIONS_PORT, Integer.class);
         var properties = binder.bindOrCreate("synod", SynodServerProperties.class);
+        WebSettingsCheck.refuseIgnored(environment);
+        var _ = properties.http().settings();
         CallerSettingsCheck.refuseWrong(properties.security(), environment);
         ApiAddress.refuseStrangers(properties.security(), environment);
         var plan = NodeConfiguration.of(properties, hostName);

@@ -1,5 +1,7 @@
 package dev.synod.server.wiring;
 
+import dev.synod.server.http.HttpSettings;
+import dev.synod.server.http.TrustedProxies;
 import dev.synod.server.security.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,7 @@ public record SynodServerProperties(
         @DefaultValue Journal journal,
         @DefaultValue Events events,
         @DefaultValue Archive archive,
+        @DefaultValue Http http,
         @DefaultValue Security security,
         @DefaultValue Audit audit,
         @DefaultValue Trace trace,
@@ -145,6 +148,34 @@ public record SynodServerProperties(
          *     service account
          */
         public record Issuer(@Nullable Path authority, @Nullable Path tokenFile) {}
+    }
+
+    /**
+     * Connections of the API's clients.
+     *
+     * @param maxConnections how many may be open; each stream and long poll needs one. A small heap lowers this
+     * @param connectionTimeout how long a client may take to begin its first request, and to take each part of an
+     *     answer
+     * @param trustedProxies addresses or ranges, such as {@code 10.0.0.0/8}, of the proxies whose header
+     *     {@code X-Forwarded-For} names the client in the audit log
+     */
+    public record Http(
+            @DefaultValue("16384") int maxConnections,
+            @DefaultValue("10s") Duration connectionTimeout,
+            @DefaultValue List<String> trustedProxies) {
+
+        HttpSettings settings() {
+            if (maxConnections < 1 || !connectionTimeout.isPositive()) {
+                throw new InvalidServerSettingException(
+                        "synod.http.max-connections and synod.http.connection-timeout must be above 0");
+            }
+            try {
+                return new HttpSettings(maxConnections, connectionTimeout, new TrustedProxies(trustedProxies));
+            } catch (IllegalArgumentException malformed) {
+                throw new InvalidServerSettingException("synod.http.trusted-proxies is " + trustedProxies
+                        + ". Write addresses or ranges, such as 10.0.0.7 or 10.0.0.0/8, separated by commas");
+            }
+        }
     }
 
     /**

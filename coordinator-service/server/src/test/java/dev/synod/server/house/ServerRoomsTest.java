@@ -116,11 +116,22 @@ class ServerRoomsTest {
     }
 
     @Test
-    void onlyTheTransportUsesNettyAndProtobuf() {
-        noClasses().that(resideInAPackage(SERVER + "..").and(describe(
-                        "are outside the transport", type -> !type.getPackageName().startsWith(SERVER + ".transport"))))
-                .should().dependOnClassesThat().resideInAnyPackage("io.netty..", "com.google.protobuf..")
+    void onlyThePortsUseNettyAndOnlyTheTransportProtobuf() {
+        noClasses().that().resideOutsideOfPackages(SERVER + ".transport..", SERVER + ".http", SERVER + ".tls")
+                .should().dependOnClassesThat().resideInAPackage("io.netty..")
+                .because("how bytes come and go is the secret of the ports")
+                .check(MAIN);
+        noClasses().that().resideOutsideOfPackage(SERVER + ".transport..")
+                .should().dependOnClassesThat().resideInAPackage("com.google.protobuf..")
                 .because("how messages look on the wire is the transport's secret")
+                .check(MAIN);
+    }
+
+    @Test
+    void securityKnowsNoHttp() {
+        noClasses().that().resideInAPackage(SERVER + ".security..")
+                .should().dependOnClassesThat().resideInAnyPackage(SERVER + ".rest..", SERVER + ".http..")
+                .because("the checks of a request ask it who a caller is, and what that may do")
                 .check(MAIN);
     }
 

@@ -32,7 +32,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.MediaType;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 
 /** Whether an endpoint was forgotten: each says which right it needs, and demands it. A new one is found here. */
 @RestDoorTest
@@ -91,7 +91,7 @@ class EveryEndpointTest {
                 var type = mapping.getConsumesCondition().getConsumableMediaTypes().stream()
                         .findFirst()
                         .orElse(MediaType.APPLICATION_JSON);
-                mapping.getPatternValues().forEach(path -> mapping.getMethodsCondition().getMethods().forEach(
+                Mappings.paths(mapping).forEach(path -> mapping.getMethodsCondition().getMethods().forEach(
                         method -> endpoints.add(new Endpoint(method.name(), path, type, allows))));
             }
         });

@@ -46,6 +46,10 @@ final class Http {
     /** An answer. The body is JSON, or missing where there is none. */
     record Answered(HttpResponse<String> response) {
 
+        Answered {
+            Contract.check(response);
+        }
+
         int status() {
             return response.statusCode();
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What is hardly HTTP: refused by Tomcat itself, and yet in the API's own way. */
+/** What is hardly HTTP: refused before any check, and yet in the API's own way. */
 @RestDoorTest
 class MalformedHttpTest {
 
@@ -128,12 +128,10 @@ class MalformedHttpTest {
         assertThat(answer(request)).matches("(?s)HTTP/1.1 50[15].*urn:synod:error:invalid-request.*");
     }
 
-    /** Tomcat serves each request that asks to close its connection, and the others if they are unusual. */
     @Test
-    void isRefusedAlikeWithAndWithoutTomcat() throws IOException {
+    void isNeverAnInternalError() throws IOException {
         String usual = """
                 |GET |/v1/locks/a|?|consistency=local| HTTP/1.1|\r
-                Connection: %s\r
                 Host: |localhost|:7171|\r
                 |Some|: |thing|\r
                 |\r
@@ -148,10 +146,8 @@ class MalformedHttpTest {
             requests.add(usual.replace("|Some|: |thing|", more));
         }
 
-        assertThat(requests).allSatisfy(marked -> {
-            String request = marked.replace("|", "");
-            assertThat(status(request.formatted("keep-alive"))).isEqualTo(status(request.formatted("close")));
-        });
+        assertThat(requests).allSatisfy(marked ->
+                assertThat(status(marked.replace("|", ""))).as(marked).matches("HTTP/1.1 (200|4..|505) .*"));
     }
 
     private String status(String request) throws IOException {

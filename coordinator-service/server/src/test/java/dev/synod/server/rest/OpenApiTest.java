@@ -55,7 +55,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.test.context.TestPropertySource;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -164,7 +164,7 @@ class OpenApiTest {
         mappings.getHandlerMethods().forEach((mapping, handler) -> {
             if (handler.getBeanType().getPackageName().startsWith(SessionController.class.getPackageName())
                     && handler.hasMethodAnnotation(ApiOperation.class)) {
-                mapping.getPatternValues()
+                Mappings.paths(mapping)
                         .forEach(path -> mapping.getMethodsCondition()
                                 .getMethods()
                                 .forEach(method -> mapped.add(method + " " + path)));
@@ -249,7 +249,7 @@ class OpenApiTest {
         eachResponse((status, response) -> {
             JsonNode json = response.path("content").path("application/json");
             if (!json.isMissingNode()) {
-                String name = json.path("schema").path("$ref").asString().replace("#/components/schemas/", "");
+                String name = json.path("schema").findValue("$ref").asString().replace("#/components/schemas/", "");
                 Class<?> record = RECORDS.get(name);
                 assertThat(record).as(name).isNotNull();
                 Object read = mapper.treeToValue(json.path("example"), record);

@@ -30,7 +30,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -213,7 +213,7 @@ class OthersSessionsTest {
         Set<String> endpoints = new TreeSet<>();
         mappings.getHandlerMethods().forEach((mapping, handler) -> {
             if (handler.hasMethodAnnotation(ApiOperation.class)) {
-                mapping.getPatternValues().forEach(path -> mapping.getMethodsCondition().getMethods().stream()
+                Mappings.paths(mapping).forEach(path -> mapping.getMethodsCondition().getMethods().stream()
                         .filter(method -> wanted.test(method.name()))
                         .forEach(method -> endpoints.add(method + " " + path)));
             }

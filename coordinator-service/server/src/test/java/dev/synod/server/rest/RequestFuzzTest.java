@@ -3,10 +3,6 @@ package dev.synod.server.rest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.request;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.fuzz.FuzzTarget;
@@ -14,14 +10,13 @@ import dev.synod.node.Node;
 import dev.synod.node.port.Coordinator;
 import dev.synod.node.port.NodeClock;
 import dev.synod.node.snapshot.SnapshotCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,15 +24,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.http.HttpMethod;
-import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.context.TestContextManager;
-import org.springframework.test.web.servlet.MockMvc;
-import org.springframework.test.web.servlet.RequestBuilder;
-import org.springframework.test.web.servlet.setup.MockMvcBuilders;
-import org.springframework.web.context.WebApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -49,18 +40,21 @@ final class RequestFuzzTest extends FuzzTarget {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
+    private static final Pattern FRAMING = Pattern.compile("(?i)\\s|Content-Length|Transfer-Encoding|Expect");
     private static final String SESSION = "mine@3";
 
     @Autowired
-    private WebApplicationContext context;
+    private Http http;
 
     @Autowired
     private ScriptedCoordinator coordinator;
 
-    private Optional<MockMvc> endpoints = Optional.empty();
+    private Optional<PlainConnection> connection = Optional.empty();
+    private boolean isStarted;
 
     @AfterEach
     void forget() {
+        disconnect();
         coordinator.forget();
     }
 
@@ -108,17 +102,11 @@ final class RequestFuzzTest extends FuzzTarget {
                 || request[1].contains("/stream")) {
             return Verdict.REFUSED;
         }
-        try {
-            var sent = request(HttpMethod.valueOf(request[0]), new URI(request[1]))
-                    .content(Arrays.copyOfRange(input, head + 2, input.length));
-            new String(input, line, head - line, ISO_8859_1).lines()
-                    .map(header -> header.split(": ", 2))
-                    .filter(header -> header.length == 2 && !header[0].isBlank() && !header[0].equals("Accept"))
-                    .forEach(header -> sent.header(header[0], header[1]));
-            return check(sent);
-        } catch (URISyntaxException refusedByTomcat) {
-            return Verdict.REFUSED;
-        }
+        var headers = new String(input, line, head - line, ISO_8859_1).lines()
+                .filter(header -> header.contains(": ") && !FRAMING.matcher(header).lookingAt())
+                .map(header -> header + "\r\n")
+                .collect(Collectors.joining());
+        return check(request[0] + " " + request[1], headers, new String(input, ISO_8859_1).substring(head + 2));
     }
 
     private static int indexOf(byte[] input, String text) {
@@ -126,48 +114,53 @@ final class RequestFuzzTest extends FuzzTarget {
     }
 
     /** Sends a request to the real endpoints, and looks at what it has left. */
-    private Verdict check(RequestBuilder request) {
-        var endpoints = endpoints();
+    private Verdict check(String line, String headers, String body) {
+        start();
         var node = new InlineNode();
         coordinator.passTo(node.coordinator());
-        send(endpoints, post("/v1/sessions").contentType("application/json").content("{\"process\":\"mine\"}"));
-        var answer = send(endpoints, request);
-        assertThat(answer.getStatus()).as(() -> text(answer)).isNotEqualTo(500);
-        checkReadable(endpoints, answer);
-        if (answer.getStatus() >= 300) {
+        send("POST /v1/sessions", "Content-Type: application/json\r\n", "{\"process\":\"mine\"}");
+
+        var answer = send(line, headers, body);
+
+        assertThat(answer).doesNotStartWith("HTTP/1.1 500");
+        checkReadable(answer);
+        if (!answer.startsWith("HTTP/1.1 2")) {
             return Verdict.REFUSED;
         }
-        var events = send(endpoints, get("/v1/topics/t/events"));
-        assertThat(events.getStatus()).as(() -> text(events)).isEqualTo(200);
-        checkReadable(endpoints, events);
+        var events = send("GET /v1/topics/t/events", "", "");
+        assertThat(events).startsWith("HTTP/1.1 200");
+        checkReadable(events);
         byte[] snapshot = node.coordinator().snapshot().join().bytes();
         assertThat(SnapshotCodec.encode(SnapshotCodec.decode(snapshot))).isEqualTo(snapshot);
         return Verdict.READ;
     }
 
     /** Jazzer knows nothing of Spring. */
-    private MockMvc endpoints() {
-        if (endpoints.isEmpty()) {
+    private void start() {
+        if (!isStarted) {
             try {
                 new TestContextManager(getClass()).prepareTestInstance(this);
             } catch (Exception broken) {
                 throw new IllegalStateException("the server does not start", broken);
             }
-            endpoints = Optional.of(MockMvcBuilders.webAppContextSetup(context).build());
+            isStarted = true;
         }
-        return endpoints.get();
     }
 
     /** Its JSON is valid, and its context is taken back. */
-    private static void checkReadable(MockMvc endpoints, MockHttpServletResponse answer) {
-        if (String.valueOf(answer.getContentType()).contains("json")) {
-            checkText(strict(answer.getContentAsByteArray()));
+    private void checkReadable(String answer) {
+        var parts = answer.split("\r\n\r\n", 2);
+        if (header(parts[0], "Content-Type").filter(type -> type.contains("json")).isPresent()) {
+            checkText(strict(parts[1].getBytes(ISO_8859_1)));
         }
-        var context = answer.getHeader(CausalContext.HEADER);
-        if (context != null) {
-            var next = send(endpoints, delete("/v1/locks/none/holds/none").header(CausalContext.HEADER, context));
-            assertThat(next.getStatus()).as(() -> context + " " + text(next)).isEqualTo(204);
-        }
+        header(parts[0], CausalContext.HEADER).ifPresent(context -> assertThat(
+                        send("DELETE /v1/locks/none/holds/none", CausalContext.HEADER + ": " + context + "\r\n", ""))
+                .as(context)
+                .startsWith("HTTP/1.1 204"));
+    }
+
+    private static Optional<String> header(String head, String name) {
+        return head.lines().filter(line -> line.startsWith(name + ": ")).map(line -> line.split(": ", 2)[1]).findAny();
     }
 
     /** Each text in the JSON can be encoded, so that every reader accepts it. */
@@ -189,16 +182,26 @@ final class RequestFuzzTest extends FuzzTarget {
         }
     }
 
-    private static MockHttpServletResponse send(MockMvc endpoints, RequestBuilder request) {
-        try {
-            return endpoints.perform(request).andReturn().getResponse();
-        } catch (Exception unanswered) {
-            throw new AssertionError("a request without an answer", unanswered);
+    /** Keeps its connection as long as the server does: a fuzzer would use up all ports. */
+    private String send(String line, String headers, String body) {
+        connection = connection.or(() -> Optional.of(PlainConnection.to(http.port())));
+        var answer = connection.orElseThrow().ask(line + " HTTP/1.1\r\nHost: localhost\r\n" + headers
+                + "Content-Length: " + body.length() + "\r\n\r\n" + body);
+        if (header(answer.split("\r\n\r\n", 2)[0], "Connection").isPresent()) {
+            disconnect();
         }
+        return answer;
     }
 
-    private static String text(MockHttpServletResponse answer) {
-        return new String(answer.getContentAsByteArray(), UTF_8);
+    private void disconnect() {
+        try {
+            if (connection.isPresent()) {
+                connection.get().close();
+            }
+            connection = Optional.empty();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     /** A cluster of one, without a thread. It does not wait for anything that did not happen yet. */

@@ -3,7 +3,7 @@ package dev.synod.server.rest;
 import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.rest.connection.TakenPlaces;
+import dev.synod.server.http.TakenPlaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,6 @@ class ReservedPlacesTest {
 
     private static final Path CALLERS = CallersUnderTest.file(bearer("shop", "shop-secret", "*:*:*"));
     private static final String TOKEN = "Authorization: Bearer shop-secret\r\n";
-
-    /** Makes Spring MVC serve a request, and changes nothing else. */
-    private static final String UNUSUAL = "Accept: application/json, application/json;q=0.9\r\n";
 
     @Autowired
     private Http http;
@@ -46,24 +43,23 @@ class ReservedPlacesTest {
                 "POST /v1/sessions/shop@1/keep-alive",
                 "DELETE /v1/locks/a"
             })
-    void aStrangerGetsNoneAndCostsNoThread(String line) throws IOException {
+    void aStrangerGetsNone(String line) throws IOException {
         try (var places = TakenPlaces.exceptTheReserved(server)) {
-            long before = places.refusedAtOnce();
+            long before = places.refused();
 
             assertThat(ask(line, "", "")).startsWith("HTTP/1.1 503");
             assertThat(ask(line, "Authorization: Bearer guessed\r\n", "")).startsWith("HTTP/1.1 503");
-            assertThat(places.refusedAtOnce()).isEqualTo(before + 2);
+            assertThat(places.refused()).isEqualTo(before + 2);
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {TOKEN, TOKEN + UNUSUAL})
-    void aKnownCallerGetsOne(String headers) throws IOException {
+    @Test
+    void aKnownCallerGetsOne() throws IOException {
         var session = ask("POST /v1/sessions", TOKEN, "{\"process\":\"shop\",\"ttl\":\"5m\"}")
                 .replaceAll("(?s).*\"id\":\"([^\"]+)\".*", "$1");
         try (var _ = TakenPlaces.exceptTheReserved(server)) {
-            assertThat(ask("POST /v1/sessions/" + session + "/keep-alive", headers, "")).startsWith("HTTP/1.1 200");
-            assertThat(ask("GET /v1/cluster", headers, "")).startsWith("HTTP/1.1 200");
+            assertThat(ask("POST /v1/sessions/" + session + "/keep-alive", TOKEN, "")).startsWith("HTTP/1.1 200");
+            assertThat(ask("GET /v1/cluster", TOKEN, "")).startsWith("HTTP/1.1 200");
         }
     }
 

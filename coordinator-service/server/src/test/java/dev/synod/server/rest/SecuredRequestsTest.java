@@ -4,7 +4,9 @@ import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static dev.synod.server.rest.CallersUnderTest.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.server.rest.connection.TakenPlaces;
+import dev.synod.server.http.HttpSettings;
+import dev.synod.server.http.TakenPlaces;
+import dev.synod.server.http.TrustedProxies;
 import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.tls.Authority;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -54,9 +56,6 @@ class SecuredRequestsTest {
             + entry("shop", "subject: shop", RIGHTS);
     private static final String TOKEN = "Authorization: Bearer shop-secret\r\n";
 
-    /** Makes Spring MVC serve a request, and changes nothing else. */
-    private static final String UNUSUAL = "Accept: application/json, application/json;q=0.9\r\n";
-
     private static final Authority AUTHORITY = new Authority("shops");
     private static final X509Bundle SERVER = AUTHORITY.certificate("localhost");
     private static final Path CALLERS = CallersUnderTest.file(SHOP);
@@ -85,6 +84,11 @@ class SecuredRequestsTest {
             return new AuditSettings(Optional.of(AUDIT), true, DataSize.ofMegabytes(10), Duration.ofDays(1));
         }
 
+        @Bean
+        HttpSettings httpSettings() {
+            return new HttpSettings(1_000, Duration.ofSeconds(10), new TrustedProxies(List.of("127.0.0.1", "::1")));
+        }
+
         /** Stands for an issuer. {@link JwtCallersTest} has real signatures. */
         @Bean
         JwtDecoder issuer() {
@@ -102,7 +106,6 @@ class SecuredRequestsTest {
     @DynamicPropertySource
     static void secure(DynamicPropertyRegistry registry) {
         registry.add("synod.security.callers", CALLERS::toString);
-        registry.add("server.forward-headers-strategy", () -> "native");
         registry.add("server.ssl.bundle", () -> "api");
         registry.add("server.ssl.client-auth", () -> "want");
         registry.add("spring.ssl.bundle.pem.api.keystore.certificate", SERVER::getCertificatePEM);
@@ -144,21 +147,21 @@ class SecuredRequestsTest {
         onTheLoop(request("POST /v1/topics/shop/events", credentials, event(session, 10)), 201);
     }
 
-    /** With TLS, Tomcat refuses the stranger. {@link ReservedPlacesTest} has plain connections. */
+    /** {@link ReservedPlacesTest} has plain connections. */
     @ParameterizedTest
     @ValueSource(strings = {TOKEN, "Authorization: Bearer a.signed.jwt\r\n", ""})
     void givesTheReservedPlacesOnlyToKnownCallers(String credentials) {
         String keepAlive = "POST /v1/sessions/" + session + "/keep-alive";
         client.ask(request(keepAlive, credentials, "")); // a JWT counts only when it has been verified once
         try (var _ = TakenPlaces.exceptTheReserved(server)) {
-            assertThat(client.ask(request(keepAlive, credentials + UNUSUAL, ""))).startsWith("HTTP/1.1 200");
+            assertThat(client.ask(request(keepAlive, credentials, ""))).startsWith("HTTP/1.1 200");
             assertThat(client.ask(request(keepAlive, "Authorization: Bearer a.forged.jwt\r\n", "")))
                     .startsWith("HTTP/1.1 503");
         }
     }
 
     @Test
-    void refusesWhatSpringSecurityRefuses() {
+    void refusesStrangersAndCallersWithoutTheRight() {
         isRefused(request("GET " + lock, "Authorization: Bearer guessed\r\n", ""), 401);
         isRefused(request("GET " + lock, "Authorization: Bearer not a token\r\n", ""), 401);
         isRefused(request("GET " + lock, "Authorization: Bearer a.forged.jwt\r\n", ""), 401);
@@ -196,16 +199,15 @@ class SecuredRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "?unknown=1"})
-    void answersAndLogsAsSpringMvcDoes(String query) {
-        String put = "PUT " + lock + "/holds/a" + query;
+    void addsHeadersForBrowsersAndLogs(String query) {
+        String answer = client.ask(request("PUT " + lock + "/holds/a" + query, TOKEN, hold(session)));
 
-        String direct = client.ask(request(put, TOKEN, hold(session)));
-        String usual = client.ask(request(put, TOKEN + UNUSUAL, hold(session)));
-
-        assertThat(usual).as("an HTTP session, which would stay in memory").doesNotContain("Set-Cookie");
-        assertThat(headers(direct)).contains("X-Content-Type-Options: nosniff").isEqualTo(headers(usual));
-        Eventually.await("both are logged", () -> logged().size() == 2);
-        assertThat(logged().getFirst()).contains("\"caller\":\"shop\"", "\"names\"").isEqualTo(logged().getLast());
+        assertThat(answer)
+                .contains("X-Content-Type-Options: nosniff", "X-Frame-Options: DENY", "Strict-Transport-Security")
+                .contains("Cache-Control: no-store")
+                .doesNotContain("Set-Cookie");
+        Eventually.await("it is logged", () -> logged().size() == 1);
+        assertThat(logged().getFirst()).contains("\"caller\":\"shop\"", "\"names\"");
     }
 
     @Test
@@ -223,7 +225,7 @@ class SecuredRequestsTest {
         String body = event(session, 60_000);
         String large = request("POST /v1/topics/shop/events", TOKEN + pad(padding), body);
 
-        for (int time = 0; time < 2; time++) { // first in a thread, then on the loop
+        for (int time = 0; time < 2; time++) {
             client.send(large.substring(0, large.length() - body.length()));
             assertThat(client.ask(body)).contains(" 201 ");
             onTheLoop(request("GET " + lock, TOKEN, ""), 200);
@@ -250,7 +252,7 @@ class SecuredRequestsTest {
     void checksTheRightsToAHoldOfSeveralLocksInAThread() {
         String hold = "/v1/holds/" + Http.unique("shop");
         String locks = "{\"session\":\"" + session + "\",\"locks\":[{\"lock\":\"shop-a\"},{\"lock\":\"shop-b\"}]}";
-        for (int time = 0; time < 3; time++) { // once in a second, a request gets a thread anyway
+        for (int time = 0; time < 3; time++) {
             onTheLoop(request("PUT " + hold + time, TOKEN, locks), 200);
 
             assertThat(client.ask(request("DELETE " + hold + time, TOKEN, ""))).contains(" 204 ");
@@ -284,15 +286,7 @@ class SecuredRequestsTest {
         assertThat(client.ask(request("PUT " + lock + "/holds/a", TOKEN, "null"))).contains(" 400 ");
     }
 
-    @Test
-    void leavesALongHeaderToTomcatWhichHasTheLimit() {
-        onTheLoop(request("GET " + lock, TOKEN, ""), 200);
-
-        assertThat(client.ask(request("GET " + lock, TOKEN + pad(9_000), ""))).contains(" 200 ");
-        assertThat(coordinator.lastThread().isVirtual()).isTrue();
-    }
-
-    /** A connection begins in a thread, and once in a second a thread reads the callers file. So it asks again. */
+    /** A thread verifies a new JWT. So it asks again. */
     private void onTheLoop(String request, int status) {
         Eventually.await("the loop serves " + request, () -> {
             assertThat(client.ask(request)).contains(" " + status + " ");
@@ -306,15 +300,6 @@ class SecuredRequestsTest {
 
         assertThat(client.ask(request)).startsWith("HTTP/1.1 " + status);
         assertThat(coordinator.asked()).isEqualTo(asked);
-    }
-
-    /** Without those that differ from request to request or frame the body. */
-    private static List<String> headers(String answer) {
-        return answer.substring(0, answer.indexOf("\r\n\r\n"))
-                .lines()
-                .filter(line -> !line.matches("(Date|Synod-Position|Content-Length|Transfer-Encoding|Connection):.*"))
-                .sorted()
-                .toList();
     }
 
     /** The audit log's lines about this test's lock, without what differs from request to request. */

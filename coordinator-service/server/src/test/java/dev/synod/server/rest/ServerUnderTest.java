@@ -68,11 +68,6 @@ class ServerUnderTest {
     }
 
     @Bean
-    StoppableLoop eventLoop() {
-        return new StoppableLoop();
-    }
-
-    @Bean
     ClusterSettings facts() {
         var addresses = new TreeMap<NodeId, String>();
         addresses.put(SELF, "localhost:7172");

@@ -7,6 +7,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.server.rest.ElectionController.ElectionStream;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.Requests;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.service.ElectionService;
@@ -21,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +33,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.mock.web.MockHttpServletRequest;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Elections as server-sent events. */
@@ -119,11 +121,10 @@ class StreamsTest {
         "90, 1, local, true"
     })
     void trustALaterIdOnlyWithoutARestore(long id, long first, String consistency, boolean hasSeen) {
-        var request = new MockHttpServletRequest();
-        request.setParameter("consistency", consistency);
-        request.setQueryString("consistency=" + consistency);
+        var request = Requests.of("GET", Map.of("consistency", List.of(consistency)), CompletableFuture::new);
+        var context = contexts.of(request);
         var stream = new ElectionStream(
-                elections, mapper, "e", Optional.of(id), contexts.of(request), new UnreadAnswers(1), () -> false);
+                elections, mapper, "e", Optional.of(id), context, new UnreadAnswers(1), request.connection());
 
         assertThat(stream.hasSeen(9, first, first + 40)).isEqualTo(hasSeen);
     }
@@ -158,9 +159,9 @@ class StreamsTest {
     }
 
     private Reply open(String name, Semaphore places) {
-        var request = contexts.of(new MockHttpServletRequest());
+        var request = contexts.of(Requests.get());
         var stream = new ElectionStream(
-                elections, mapper, name, Optional.empty(), request, new UnreadAnswers(1 << 20), () -> false);
+                elections, mapper, name, Optional.empty(), request, new UnreadAnswers(1 << 20), CompletableFuture::new);
         return new StreamReplies(places, Duration.ofMillis(20))
                 .open(stream, elections.overloaded());
     }

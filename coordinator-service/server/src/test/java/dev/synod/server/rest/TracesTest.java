@@ -37,9 +37,6 @@ class TracesTest {
     @Autowired
     private ScriptedCoordinator coordinator;
 
-    @Autowired
-    private StoppableLoop loop;
-
     /** Records only what callers record. */
     @TestConfiguration
     static class Collected {
@@ -125,13 +122,6 @@ class TracesTest {
         int port = http.to(hold).build().uri().getPort();
         try (var recorded = PlainConnection.to(port);
                 var other = PlainConnection.to(port)) {
-            for (var connection : List.of(recorded, other)) {
-                Eventually.await("the loop has the connection", () -> {
-                    connection.ask(request.formatted(TRACE, CALLER, "00"));
-                    return !coordinator.lastThread().isVirtual();
-                });
-            }
-
             recorded.send(request.formatted(TRACE, CALLER, "01"));
             other.send(request.formatted(TRACE, CALLER, "00"));
             assertThat(List.of(recorded.answer(), other.answer())).allMatch(answer -> answer.contains(" 204 "));
@@ -141,7 +131,9 @@ class TracesTest {
         assertThat(span("Release").getParentSpanId())
                 .isEqualTo(span("DELETE /v1/locks/{lock}/holds/{hold}").getSpanId());
         var left = new CompletableFuture<Span>();
-        loop.soon(() -> left.complete(Span.current()));
-        assertThat(left.join()).as("the loop's span between requests").isEqualTo(Span.getInvalid());
+        coordinator.whenAsked(() -> left.complete(Span.current()));
+        http.send(http.to(hold).header("traceparent", "00-%s-%s-00".formatted(TRACE, CALLER)).DELETE()).is(204);
+        coordinator.forget();
+        assertThat(left.join()).as("the loop's span in a request that is not recorded").isEqualTo(Span.getInvalid());
     }
 }

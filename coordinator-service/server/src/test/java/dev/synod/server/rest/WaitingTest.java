@@ -9,7 +9,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.Answer;
-import dev.synod.server.rest.connection.HeapLimits;
+import dev.synod.server.http.HeapLimits;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -184,7 +184,6 @@ class WaitingTest {
             client.send("GET /v1/locks/pipelined HTTP/1.1\r\n");
             letItLookAtTheConnection();
             client.send("Host: localhost\r\n\r\n");
-            client.socket.shutdownOutput();
             letItLookAtTheConnection();
             http.delete(path("first")).is(204);
 
@@ -198,37 +197,16 @@ class WaitingTest {
         http.put(path("c"), body(http.session(), "1s")).is(ProblemType.LOCK_UNAVAILABLE);
     }
 
+    /** A proxy shows no more than this of a client that has hung up, and takes whatever the server sends. */
     @Test
-    void waitsOnForAClientThatOnlyStoppedSending() throws IOException {
+    void givesNoLockToAClientThatHasEndedItsStream() throws IOException {
         try (var client = waitingClient("60s")) {
-            client.socket.shutdownOutput();
-            letItLookAtTheConnection();
-            assertThat(waiting()).isEqualTo(1);
-            http.delete(path("first")).is(204);
-
-            assertThat(client.answer()).startsWith("HTTP/1.1 200").contains("\"state\":\"held\"");
-        }
-    }
-
-    @Test
-    void tellsAClientThatOnlyStoppedSendingWhenItsTimeIsOver() throws IOException {
-        try (var client = waitingClient("1s")) {
-            long stopped = System.nanoTime();
             client.socket.shutdownOutput();
 
             assertThat(client.answer()).startsWith("HTTP/1.1 409");
-            assertThat(Duration.ofNanos(System.nanoTime() - stopped)).isGreaterThan(Duration.ofMillis(500));
+            http.delete(path("first")).is(204);
+            assertThat(http.get("/v1/locks/" + lock).json().path("holders")).isEmpty();
         }
-    }
-
-    @Test
-    void leavesTheQueueWhenAClientHangsUpThatHadStoppedSending() throws IOException {
-        try (var client = waitingClient("60s")) {
-            client.socket.shutdownOutput();
-            letItLookAtTheConnection();
-            assertThat(waiting()).isEqualTo(1);
-        }
-        Eventually.await("the queue is left", () -> waiting() == 0);
     }
 
     @Test

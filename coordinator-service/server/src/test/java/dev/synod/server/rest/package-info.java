@@ -1,5 +1,5 @@
 /**
- * The REST API from outside: real HTTP to a real Tomcat, before a real node of a cluster of one.
+ * The REST API from outside: real HTTP to a real port, before a real node of a cluster of one.
  *
  * <p>Door: {@link dev.synod.server.rest.RestDoorTest}. Imports: the door, the node, Spring's test support.
  *

@@ -8,13 +8,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.synod.server.rest.Eventually;
-import dev.synod.server.rest.http.Permission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,12 +23,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.CredentialsExpiredException;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
-import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 /** Does the issuer's verdict also count for requests that last, and does the log say why a JWT was refused? */
 @Isolated("it reads the log")
@@ -87,13 +83,13 @@ class CallerAuthenticationTest {
                 .build();
     }
 
-    private Authentication authenticate(String token) {
-        return authentication.authenticate(new BearerTokenAuthenticationToken(token));
+    private Authenticated authenticate(String token) {
+        return authentication.authenticate(token);
     }
 
     @Test
     void aRequestLastsAsLongAsANewOneWouldBeAllowed() {
-        var permission = (Permission) Objects.requireNonNull(authenticate("a.b.shop").getCredentials());
+        var permission = authenticate("a.b.shop").permission();
 
         Eventually.await("another check", () -> {
             assertThat(permission.refusal()).isEmpty();
@@ -137,7 +133,7 @@ class CallerAuthenticationTest {
     void aListedTokenWithTwoDotsIsNotTakenForAJwt() {
         isWithdrawn.set(true);
 
-        assertThat(authenticate(DOTTED).getPrincipal())
+        assertThat(authenticate(DOTTED).caller())
                 .isInstanceOfSatisfying(Caller.class, caller -> assertThat(caller.name()).isEqualTo("web"));
         assertThat(authentication.authenticateAtOnce(DOTTED)).isPresent();
         assertThatThrownBy(() -> authenticate(EXPIRED)).isInstanceOf(CredentialsExpiredException.class);

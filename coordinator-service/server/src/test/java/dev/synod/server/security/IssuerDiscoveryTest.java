@@ -19,7 +19,6 @@ import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.SupplierJwtDecoder;
-import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 
 /** With the kind of decoder that Spring Boot creates if only {@code issuer-uri} is set. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -45,7 +44,7 @@ class IssuerDiscoveryTest {
             var door = new CallerAuthentication(file, Optional.of(lazy), new CallerCertificates(Optional.empty()));
 
             for (int forged = 0; forged < 100; forged++) {
-                var token = new BearerTokenAuthenticationToken("a.b." + forged);
+                var token = "a.b." + forged;
                 assertThatThrownBy(() -> door.authenticate(token)).isInstanceOf(IssuerUnavailableException.class);
             }
         }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.server.tls.HandshakeMemory;
 import dev.synod.server.tls.Handshakes;
+import dev.synod.server.tls.IncomingTls;
+import dev.synod.server.tls.StrangerMemory;
 import dev.synod.server.transport.tls.Authority;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -40,7 +41,7 @@ class IncomingTlsTest {
             step(client, answers, wire);
             step(server, wire, answers);
         }
-        tls = new IncomingTls(server, channel, new Handshakes(), new HandshakeMemory<>());
+        tls = new IncomingTls(server, channel, new IncomingTls.Limits(new Handshakes(), 1, new StrangerMemory<>()));
         channel.pipeline().addLast(tls);
     }
 

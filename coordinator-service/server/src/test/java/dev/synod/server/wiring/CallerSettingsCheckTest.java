@@ -27,8 +27,7 @@ final class CallerSettingsCheckTest {
     @Test
     void aPrefixMustNotMoveTheApiAwayFromItsAuthentication() {
         assertThatThrownBy(() -> readWithCallers("--spring.mvc.servlet.path=/a"))
-                .hasMessage("spring.mvc.servlet.path is /a, but callers are authenticated only below /v1. Remove it."
-                        + " If you need a prefix, let a proxy add it");
+                .hasMessageStartingWith("spring.mvc.servlet.path would have no effect");
     }
 
     @ParameterizedTest
@@ -43,7 +42,7 @@ final class CallerSettingsCheckTest {
     void aKeyFileNeedsItsScheme() {
         assertThatThrownBy(() -> readWithCallers(KEY + "/keys/k.pem"))
                 .hasMessage(JWT + ".public-key-location is /keys/k.pem. Write file:/keys/k.pem");
-        assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", AUDIENCE, "--spring.mvc.servlet.path=/"))
+        assertThatCode(() -> readWithCallers(KEY + "file:/keys/k.pem", AUDIENCE))
                 .doesNotThrowAnyException();
         assertThatCode(() -> readWithCallers(KEY + "base64:LS0t", AUDIENCE)).doesNotThrowAnyException();
     }

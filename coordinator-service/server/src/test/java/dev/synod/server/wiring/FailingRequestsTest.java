@@ -92,7 +92,7 @@ class FailingRequestsTest {
         // A new minute may begin meanwhile.
         assertThat(Files.readAllLines(output))
                 .anyMatch(line -> line.contains("the rest of that minute is not logged"))
-                .filteredOn(line -> line.contains("a request failed"))
+                .filteredOn(line -> line.contains("500 Server Error"))
                 .hasSizeBetween(10, 20);
     }
 

@@ -18,7 +18,7 @@ class RefusedStartTest {
     private Path directory;
 
     @Test
-    void aBadCallersFileIsReportedWithoutAWarningOfTomcat() throws Exception {
+    void aBadCallersFileIsReportedWithoutAWarningOfSpring() throws Exception {
         var callers = Files.writeString(directory.resolve("callers.yaml"), "callers: nobody\n");
         var output = directory.resolve("output");
         var server = Jvm.with("-XX:TieredStopAtLevel=1").running(

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.mock.web.MockHttpServletRequest;
 
 /** Do the settings lead to a collector, or to an error that says what to change? */
 class TraceCollectorTest {
@@ -58,7 +57,7 @@ class TraceCollectorTest {
 
         try (var tracing = TraceCollector.open(
                 new SynodServerProperties.Tracing(address, 1), Map.of("service.instance.id", "node-7"))) {
-            tracing.begin(new MockHttpServletRequest("GET", "/v1/locks/ledger")).end("GET", "/v1/locks/{lock}", 200);
+            tracing.begin("/v1/locks/ledger", _ -> null).end("GET", "/v1/locks/{lock}", 200);
         } finally {
             collector.stop(0);
         }

@@ -17,7 +17,7 @@ import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.LockService;
@@ -25,7 +25,6 @@ import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -75,10 +74,10 @@ class ClusterController {
             description = "Moves the presidency to another voter. Any node accepts the request.",
             body = Cluster.class,
             problems = {ProblemType.NO_SUCH_MEMBER, ProblemType.MEMBER_CHANGE_REFUSED})
-    Result<Cluster> transfer(@RequestBody TransferPresidencyRequest body, HttpServletRequest request) {
+    Result<Cluster> transfer(@RequestBody TransferPresidencyRequest body, RestRequest request) {
         RequestValidation validation = new RequestValidation();
         Optional<NodeId> to = MemberController.id("to", body.to(), validation);
-        OperatorReason reason = new OperatorReason(Caller.of(request).name(), body.reason());
+        OperatorReason reason = new OperatorReason(request.caller().name(), body.reason());
         reason.check(validation);
         validation.check();
         NodeId successor = to.orElseThrow();
@@ -140,7 +139,7 @@ class ClusterController {
     @ApiOperation(
             description = "Shows which sessions wait for which others, and deadlocks: the first 10,000 waits, by lock.",
             body = Waits.class)
-    Result<Waits> waits(HttpServletRequest request) {
+    Result<Waits> waits(RestRequest request) {
         return locks.waits(contexts.of(request));
     }
 

@@ -10,11 +10,11 @@ import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.security.Authorization;
-import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.EventService;
@@ -22,7 +22,6 @@ import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -79,11 +78,11 @@ class ClusterStreamController {
                             + "the caller may read, and at first 30.",
             body = ClusterChanges.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Reply stream(HttpServletRequest request) {
-        var caller = Caller.of(request);
+    Reply stream(RestRequest request) {
+        var caller = request.caller();
         var context = contexts.of(request)
                 .reading(topic -> Authorization.refusal(caller, Operation.READ_TOPICS, topic));
-        return streams.open(new ClusterStream(context, ClientConnection.of(request)), node.overloaded());
+        return streams.open(new ClusterStream(context, request.connection()), node.overloaded());
     }
 
     private final class ClusterStream implements StreamReplies.Source {

@@ -12,14 +12,13 @@ import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.http.MediaType;
@@ -61,11 +60,11 @@ class MemberController {
             status = 202,
             body = Members.class,
             problems = ProblemType.MEMBER_CHANGE_REFUSED)
-    Result<Members> add(@RequestBody AddMemberRequest body, HttpServletRequest request) {
+    Result<Members> add(@RequestBody AddMemberRequest body, RestRequest request) {
         RequestValidation validation = new RequestValidation();
         Optional<NodeId> id = id("id", body.id(), validation);
         Optional<String> address = validation.readRequired("address", body.address(), this::address);
-        OperatorReason reason = new OperatorReason(Caller.of(request).name(), body.reason());
+        OperatorReason reason = new OperatorReason(request.caller().name(), body.reason());
         reason.check(validation);
         validation.check();
         if (settings.door() == ClusterSettings.Door.NONE) {
@@ -92,10 +91,10 @@ class MemberController {
             description = "Removes a member. After the answer it may be stopped. Its id cannot be used again.",
             status = 204,
             problems = {ProblemType.NO_SUCH_MEMBER, ProblemType.MEMBER_CHANGE_REFUSED})
-    Result<Result.Done> remove(@PathVariable String id, HttpServletRequest request) {
+    Result<Result.Done> remove(@PathVariable String id, RestRequest request) {
         RequestValidation validation = new RequestValidation();
         Optional<NodeId> number = validation.read("id", id, MemberController::node);
-        OperatorReason reason = new OperatorReason(Caller.of(request).name(), ApiParameter.REASON.in(request));
+        OperatorReason reason = new OperatorReason(request.caller().name(), ApiParameter.REASON.in(request));
         reason.check(validation);
         validation.check();
         NodeId leaving = number.orElseThrow();

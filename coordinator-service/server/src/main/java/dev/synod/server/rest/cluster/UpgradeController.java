@@ -9,14 +9,13 @@ import dev.synod.node.port.Coordinator;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.RequestContexts;
-import dev.synod.server.security.Caller;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -47,9 +46,9 @@ class UpgradeController {
                     + " support. After that, no node can go back to the release before.",
             body = FinishedUpgrade.class,
             problems = ProblemType.MEMBER_CHANGE_REFUSED)
-    Result<FinishedUpgrade> finish(@RequestBody UpgradeRequest body, HttpServletRequest request) {
+    Result<FinishedUpgrade> finish(@RequestBody UpgradeRequest body, RestRequest request) {
         var validation = new RequestValidation();
-        var reason = new OperatorReason(Caller.of(request).name(), body.reason());
+        var reason = new OperatorReason(request.caller().name(), body.reason());
         reason.check(validation);
         validation.check();
         return admin.ask(new AdminRequest.Upgrade(), reason, contexts.of(request), accepted -> {

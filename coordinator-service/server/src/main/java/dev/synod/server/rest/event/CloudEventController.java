@@ -9,14 +9,13 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.EventService;
 import dev.synod.service.PublishedEvents;
 import dev.synod.service.PublishedEvents.Form;
 import dev.synod.service.RequestValidation;
-import jakarta.servlet.http.HttpServletRequest;
-import java.util.Locale;
 import java.util.Optional;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -56,12 +55,12 @@ class CloudEventController {
                 ProblemType.KEY_FORGOTTEN,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Reply publish(@PathVariable String topic, @RequestBody CloudEvents body, HttpServletRequest request) {
+    Reply publish(@PathVariable String topic, @RequestBody CloudEvents body, RestRequest request) {
         var context = contexts.knowing(request);
         var fields = new RequestValidation();
         var session = fields.readRequired(
                 RequestContexts.SYNOD_SESSION, RequestContexts.session(request), SessionId::parse);
-        boolean isBatch = request.getContentType().toLowerCase(Locale.ROOT).startsWith(MediaTypes.CLOUD_EVENTS);
+        boolean isBatch = MediaTypes.ofBody(request).orElseThrow().toString().startsWith(MediaTypes.CLOUD_EVENTS);
         if (isBatch != (body.form() == Form.ARRAY)) {
             fields.reject("body", isBatch ? "must be an array of CloudEvents" : "must be one CloudEvent");
         }

@@ -11,12 +11,12 @@ import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.EventService;
 import dev.synod.service.EventService.CursorName;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,7 +46,7 @@ class CursorController {
             description = "Lists the cursors of all topics with their lag, by topic and consumer. `prefix` and `after` "
                     + "are names of topics. A page has all cursors of its last topic, also beyond `limit`.",
             body = CursorPage.class)
-    Result<CursorPage> listAll(HttpServletRequest request) {
+    Result<CursorPage> listAll(RestRequest request) {
         return events.allCursors(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -54,7 +54,7 @@ class CursorController {
     @AcceptsParameters(ApiParameter.CONSISTENCY)
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(description = "Lists all cursors of a topic, by consumer.", body = CursorList.class)
-    Result<CursorList> list(@PathVariable String topic, HttpServletRequest request) {
+    Result<CursorList> list(@PathVariable String topic, RestRequest request) {
         return events.cursors(topic, contexts.of(request));
     }
 
@@ -72,7 +72,7 @@ class CursorController {
             @PathVariable String topic,
             @PathVariable String consumer,
             @RequestBody CursorRequest body,
-            HttpServletRequest request) {
+            RestRequest request) {
         return events.putCursor(
                 new CursorName(topic, consumer), body, ApiParameter.REWIND.in(request), contexts.of(request));
     }
@@ -82,7 +82,7 @@ class CursorController {
     @RequiresRight(Operation.READ_TOPICS)
     @ApiOperation(
             description = "Shows a consumer's cursor.", body = Cursor.class, problems = ProblemType.NO_SUCH_CONSUMER)
-    Result<Cursor> show(@PathVariable String topic, @PathVariable String consumer, HttpServletRequest request) {
+    Result<Cursor> show(@PathVariable String topic, @PathVariable String consumer, RestRequest request) {
         return events.cursor(new CursorName(topic, consumer), contexts.of(request));
     }
 
@@ -90,7 +90,7 @@ class CursorController {
     @RequiresRight(Operation.CONSUME_TOPICS)
     @ApiOperation(description = "Deletes a consumer's cursor. Succeeds also if there is none.", status = 204)
     Result<Result.Done> forget(
-            @PathVariable String topic, @PathVariable String consumer, HttpServletRequest request) {
+            @PathVariable String topic, @PathVariable String consumer, RestRequest request) {
         return events.forgetCursor(new CursorName(topic, consumer), contexts.of(request));
     }
 }

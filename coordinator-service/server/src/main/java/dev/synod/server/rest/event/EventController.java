@@ -11,15 +11,14 @@ import dev.synod.server.rest.http.LargeRead;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Authorization;
-import dev.synod.server.security.Caller;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.EventService;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestContext.TopicAccess;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -47,7 +46,7 @@ class EventController {
             description = "Shows an event.",
             body = Event.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Reply show(@PathVariable String id, HttpServletRequest request) {
+    Reply show(@PathVariable String id, RestRequest request) {
         return Reply.of(events.event(id, context(request)), formats.ofOne(request));
     }
 
@@ -59,7 +58,7 @@ class EventController {
                     "Tells whether an event happened before another, after it, is the same, or neither (concurrent).",
             body = EventRelation.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Result<EventRelation> relation(@PathVariable String id, @PathVariable String other, HttpServletRequest request) {
+    Result<EventRelation> relation(@PathVariable String id, @PathVariable String other, RestRequest request) {
         return events.relation(id, other, contexts.of(request).reading(topics(request)));
     }
 
@@ -74,7 +73,7 @@ class EventController {
                             + "and those beyond the nearest 16 MiB.",
             body = Neighbours.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Reply causes(@PathVariable String id, HttpServletRequest request) {
+    Reply causes(@PathVariable String id, RestRequest request) {
         return Reply.of(events.causes(id, ApiParameter.LIMIT.in(request), context(request)), formats::neighbours);
     }
 
@@ -87,17 +86,17 @@ class EventController {
                     "Shows the events that directly follow an event in the happened-before order, nearest first.",
             body = Neighbours.class,
             problems = ProblemType.NO_SUCH_EVENT)
-    Reply effects(@PathVariable String id, HttpServletRequest request) {
+    Reply effects(@PathVariable String id, RestRequest request) {
         return Reply.of(events.effects(id, ApiParameter.LIMIT.in(request), context(request)), formats::neighbours);
     }
 
-    private RequestContext context(HttpServletRequest request) {
+    private RequestContext context(RestRequest request) {
         return contexts.knowing(request).reading(topics(request));
     }
 
     /** The topics that the caller may read. The path has only an event's id, so the topic is checked later. */
-    static TopicAccess topics(HttpServletRequest request) {
-        var caller = Caller.of(request);
+    static TopicAccess topics(RestRequest request) {
+        var caller = request.caller();
         return topic -> Authorization.refusal(caller, Operation.READ_TOPICS, topic);
     }
 }

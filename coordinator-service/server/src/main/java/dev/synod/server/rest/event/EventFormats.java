@@ -9,12 +9,12 @@ import dev.synod.coordination.name.EventId;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.Reply;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.service.EventBatch;
 import dev.synod.service.EventMapper;
 import dev.synod.service.EventService;
 import dev.synod.service.RequestValidation;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,8 +57,8 @@ class EventFormats {
          * The format with the highest quality value in {@code Accept}; of equal ones, the first in the header. But text
          * comes after JSON: Spring's RestTemplate names it first if its caller wants the answer as a string.
          */
-        private static Format accepted(HttpServletRequest request) {
-            String accept = request.getHeader("Accept");
+        private static Format accepted(RestRequest request) {
+            String accept = request.header("Accept");
             if (accept == null) {
                 return JSON;
             }
@@ -85,7 +85,7 @@ class EventFormats {
     }
 
     /** Writes a page of events. */
-    Function<Result.Ok<EventBatch>, Reply> ofMany(HttpServletRequest request) {
+    Function<Result.Ok<EventBatch>, Reply> ofMany(RestRequest request) {
         return switch (format(request)) {
             case JSON -> found -> formatted(found, MediaTypes.JSON, client -> json.writeValue(
                     client, new EventPage(events.events(found.body().events()), found.body().next())));
@@ -113,7 +113,7 @@ class EventFormats {
                 found.known());
     }
 
-    private static Format format(HttpServletRequest request) {
+    private static Format format(RestRequest request) {
         var named = ApiParameter.FORMAT.in(request);
         if (named.isEmpty()) {
             return Format.accepted(request);
@@ -125,7 +125,7 @@ class EventFormats {
     }
 
     /** Writes one event. */
-    Function<Result.Ok<StampedEvent>, Reply> ofOne(HttpServletRequest request) {
+    Function<Result.Ok<StampedEvent>, Reply> ofOne(RestRequest request) {
         return Format.accepted(request) == Format.CLOUD_EVENTS
                 ? found -> new Reply.Formatted(
                         client -> json.writeValue(client, cloudEvent(found.body())),
@@ -198,7 +198,7 @@ class EventFormats {
         }
 
         private static String oneLine(String text) {
-            return text.replaceAll("\\p{Cntrl}|[\\u0085\\u2028\\u2029]", " ");
+            return text.replaceAll("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]", " ");
         }
     }
 }

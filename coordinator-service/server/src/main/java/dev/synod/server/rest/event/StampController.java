@@ -5,11 +5,11 @@ import dev.synod.api.event.EventRelation;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.EventService;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -32,7 +32,7 @@ class StampController {
             description = "Tells whether the event with one stamp happened before that with another. Needs no quorum.",
             body = EventRelation.class,
             requires = ApiOperation.Requirement.NOTHING)
-    Result<EventRelation> compare(@RequestBody CompareStampsRequest body, HttpServletRequest request) {
+    Result<EventRelation> compare(@RequestBody CompareStampsRequest body, RestRequest request) {
         return events.compare(body, contexts.of(request));
     }
 }

@@ -16,6 +16,7 @@ import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.OneOrMore;
 import dev.synod.server.rest.http.Reply;
 import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.server.security.NamesSessions;
@@ -30,7 +31,6 @@ import dev.synod.service.PublishedEvents.Form;
 import dev.synod.service.RequestContext;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -78,7 +78,7 @@ class TopicController {
     @AcceptsListingParameters
     @RequiresRight(value = Operation.READ_TOPICS, to = RequiresRight.Scope.WHOLE_PREFIX)
     @ApiOperation(description = "Lists all topics that have events or cursors, by name.", body = TopicPage.class)
-    Result<TopicPage> list(HttpServletRequest request) {
+    Result<TopicPage> list(RestRequest request) {
         return events.topics(RequestContexts.page(request), contexts.of(request));
     }
 
@@ -91,7 +91,7 @@ class TopicController {
                     + "stays, and moves to the end.",
             status = 204,
             problems = ProblemType.FORBIDDEN)
-    Result<Result.Done> delete(@PathVariable String topic, HttpServletRequest request) {
+    Result<Result.Done> delete(@PathVariable String topic, RestRequest request) {
         return events.deleteTopic(topic, contexts.of(request));
     }
 
@@ -119,7 +119,7 @@ class TopicController {
                 ProblemType.KEY_FORGOTTEN,
                 ProblemType.TOO_MANY_REQUESTS
             })
-    Deferred<Reply> publish(@PathVariable String topic, @RequestBody Publication body, HttpServletRequest request) {
+    Deferred<Reply> publish(@PathVariable String topic, @RequestBody Publication body, RestRequest request) {
         var key = RequestContexts.idempotencyKey(request);
         var parameters = new PublishedEvents.Parameters(
                 ApiParameter.LANE.in(request), ApiParameter.NUMBER.in(request), ApiParameter.KEY_SCOPE.in(request));
@@ -145,7 +145,7 @@ class TopicController {
                 ProblemType.TOO_MANY_REQUESTS
             })
     Deferred<Result<BatchReceipt>> publishBatch(
-            @PathVariable String topic, @RequestBody BatchRequest body, HttpServletRequest request) {
+            @PathVariable String topic, @RequestBody BatchRequest body, RestRequest request) {
         return events.publishBatch(topic, body, contexts.knowing(request));
     }
 
@@ -189,7 +189,7 @@ class TopicController {
                     + "(application/cloudevents-batch+json), and as text for ShiViz.",
             body = EventPage.class,
             problems = {ProblemType.TRIMMED, ProblemType.NO_SUCH_EVENT})
-    Reply read(@PathVariable String topic, HttpServletRequest request) {
+    Reply read(@PathVariable String topic, RestRequest request) {
         var format = formats.ofMany(request);
         var wanted = new EventsRequest(
                 ApiParameter.AFTER_SEQUENCE.in(request),
@@ -215,11 +215,11 @@ class TopicController {
                     + "Last-Event-ID has precedence over `after`.",
             body = Event.class,
             problems = ProblemType.TRIMMED)
-    Reply stream(@PathVariable String topic, HttpServletRequest request) {
+    Reply stream(@PathVariable String topic, RestRequest request) {
         var last = RequestContexts.position(request, RequestContexts.LAST_EVENT_ID).map(String::valueOf);
         var after = last.or(() -> ApiParameter.AFTER_SEQUENCE.in(request));
         var stream = new EventStream(events, texts, topic, after, contexts.knowing(request),
-                ClientConnection.of(request));
+                request.connection());
         return streams.open(stream, events.overloaded());
     }
 

@@ -1,7 +1,6 @@
 package dev.synod.server.rest.http;
 
 import dev.synod.api.clock.CausalContext;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
 
 /** The parameters of the API, with their descriptions in the OpenAPI document. */
@@ -145,7 +144,7 @@ public enum ApiParameter {
     }
 
     /** The value of a query parameter in {@code request}. */
-    public Optional<String> in(HttpServletRequest request) {
-        return request.getQueryString() == null ? Optional.empty() : Optional.ofNullable(request.getParameter(text));
+    public Optional<String> in(RestRequest request) {
+        return request.parameter(text);
     }
 }

@@ -23,23 +23,10 @@ public final class BodyErrors {
     private BodyErrors() {}
 
     /** The problem for a body that could not be read. */
-    public static Problem problem(Throwable unreadable) {
-        if (has(unreadable, BodyMemoryExhaustedException.class).isPresent()) {
-            return BodyLimit.noRoom();
-        }
-        return has(unreadable, BodyTooLargeException.class).isPresent()
-                ? BodyLimit.problem()
-                : InvalidRequestException.problem(List.of(error(unreadable)));
-    }
-
-    private static FieldError error(Throwable unreadable) {
-        Optional<JacksonException> found = has(unreadable, JacksonException.class);
-        if (found.isEmpty()) {
-            return new FieldError(WHOLE, "is required: a JSON object");
-        }
-        return found.get() instanceof Utf8Check.ForbiddenByteException forbidden
+    static Problem problem(JacksonException unreadable) {
+        return InvalidRequestException.problem(List.of(unreadable instanceof Utf8Check.ForbiddenByteException forbidden
                 ? new FieldError(WHOLE, forbidden.getOriginalMessage())
-                : new FieldError(path(found.get()), message(found.get()));
+                : new FieldError(path(unreadable), message(unreadable))));
     }
 
     private static String message(JacksonException fault) {
@@ -96,14 +83,5 @@ public final class BodyErrors {
             }
         }
         return path.isEmpty() ? WHOLE : path.toString();
-    }
-
-    private static <T extends Throwable> Optional<T> has(@Nullable Throwable thrown, Class<T> type) {
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (type.isInstance(cause)) {
-                return Optional.of(type.cast(cause));
-            }
-        }
-        return Optional.empty();
     }
 }

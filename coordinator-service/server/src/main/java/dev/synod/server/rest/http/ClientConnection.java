@@ -1,15 +1,18 @@
 package dev.synod.server.rest.http;
 
-import jakarta.servlet.http.HttpServletRequest;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** The connection of a request that is in service. */
 public interface ClientConnection {
 
-    /** The request attribute that holds the connection. */
-    String ATTRIBUTE = ClientConnection.class.getName();
+    /** Completes when the client has disconnected, or has ended its stream. */
+    CompletableFuture<?> gone();
 
-    /** Whether the client has disconnected. Only the thread that serves the request may call this. */
-    boolean isGone();
+    /** How long the request has been in service; empty if it has waited for a change or for a slow client. */
+    default OptionalLong serviceNanos() {
+        return OptionalLong.empty();
+    }
 
     /** Whether the thread that serves the request may block: an event loop may not. */
     default boolean mayWait() {
@@ -32,21 +35,6 @@ public interface ClientConnection {
         return false;
     }
 
-    /** Whether this instance still waits for the body, and the client's time for it is over. */
-    default boolean isLate() {
-        return false;
-    }
-
-    /** Ends the request soon, in the thread that serves it. For a client that is awaited. */
+    /** Ends the request soon. For a client that is awaited. */
     default void disconnect() {}
-
-    /** Whether {@link #disconnect} ended this request. Only the thread that serves it may call this. */
-    default boolean isDisconnected() {
-        return false;
-    }
-
-    /** The connection of a request. Without {@code WatchedProtocol} it never reports that the client has gone. */
-    static ClientConnection of(HttpServletRequest request) {
-        return request.getAttribute(ATTRIBUTE) instanceof ClientConnection connection ? connection : () -> false;
-    }
 }

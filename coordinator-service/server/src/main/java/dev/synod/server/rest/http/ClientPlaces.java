@@ -93,15 +93,6 @@ public final class ClientPlaces {
         return false;
     }
 
-    /** Disconnects all clients that are late. */
-    public void disconnectLate() {
-        clients.forEach((number, client) -> {
-            if (client.isLate()) {
-                disconnect(number);
-            }
-        });
-    }
-
     /** Returns false if that client has left meanwhile. */
     private boolean disconnect(long number) {
         var client = clients.remove(number);

@@ -5,24 +5,24 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** A limited amount of something, for which requests wait in turn. A slow client must leave it to the next. */
-final class ClientRoom {
+public final class ClientRoom {
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Semaphore free;
     private final ClientPlaces clients = new ClientPlaces();
 
-    ClientRoom(int size) {
+    public ClientRoom(int size) {
         free = new Semaphore(size, true);
     }
 
     /** Waits for room, for up to 2 s. If there is none after the first, the first client that is slow must leave. */
-    boolean enter(ClientConnection client, int amount) {
+    public boolean enter(ClientConnection client, int amount) {
         return enterIfFree(client, amount) || (clients.makeRoom() && enterIfFree(client, amount));
     }
 
     /** Waits for room, for up to 1 s. Nobody must leave. */
-    boolean enterIfFree(ClientConnection client, int amount) {
+    public boolean enterIfFree(ClientConnection client, int amount) {
         try {
             return free.tryAcquire(amount, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     && clients.enter(client, Integer.MAX_VALUE);
@@ -32,7 +32,7 @@ final class ClientRoom {
         }
     }
 
-    void leave(ClientConnection client, int amount) {
+    public void leave(ClientConnection client, int amount) {
         clients.leave(client);
         free.release(amount);
     }

@@ -7,9 +7,9 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.apache.catalina.core.ContainerBase;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
+import org.springframework.web.server.adapter.HttpWebHandlerAdapter;
 
 /**
  * Limits the stack traces of failed requests in the log. A library may throw for an odd header, also on a path that
@@ -52,10 +52,11 @@ public final class ErrorLogLimit extends TurboFilter implements AutoCloseable {
         return number > MOST ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
 
-    /** Tomcat logs what a filter throws, and what fails while the problem is written. */
+    /** WebFlux logs the failures of pages. */
     private static boolean isOfRequests(String logger) {
-        return logger.equals(ProblemExceptionHandler.class.getName())
-                || logger.startsWith(ContainerBase.class.getName());
+        return logger.equals(HttpProblems.class.getName())
+                || logger.equals(HttpWebHandlerAdapter.class.getName())
+                || logger.startsWith("dev.synod.server.http.");
     }
 
     private synchronized long count() {

@@ -1,15 +1,11 @@
 package dev.synod.server.rest.http;
 
-import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.ProblemType.Happened;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.name.Position;
-import dev.synod.service.Deferred;
 import dev.synod.service.Result;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.EOFException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -19,10 +15,6 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.MethodParameter;
-import org.springframework.web.context.request.NativeWebRequest;
-import org.springframework.web.method.support.HandlerMethodReturnValueHandler;
-import org.springframework.web.method.support.ModelAndViewContainer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes what endpoints return. The endpoint's {@link ApiOperation} has the status of a success. The {@code Accept}
  * header is known to fit the mapping's {@code produces}.
  */
-public final class ReplyWriter implements HandlerMethodReturnValueHandler {
+public final class ReplyWriter {
 
     private static final String POSITION = "Synod-Position";
 
@@ -51,34 +43,13 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         return mapper;
     }
 
-    @Override
-    public boolean supportsReturnType(MethodParameter returnType) {
-        return Result.class.isAssignableFrom(returnType.getParameterType())
-                || Deferred.class.isAssignableFrom(returnType.getParameterType())
-                || Reply.class.isAssignableFrom(returnType.getParameterType());
-    }
-
-    @Override
-    public void handleReturnValue(
-            @Nullable Object value, MethodParameter type, ModelAndViewContainer container, NativeWebRequest request)
-            throws IOException {
-        container.setRequestHandled(true);
-        var asked = request.getNativeRequest(HttpServletRequest.class);
-        var response = request.getNativeResponse(HttpServletResponse.class);
-        var operation = type.getMethodAnnotation(ApiOperation.class);
-        if (asked == null || response == null || operation == null) {
-            throw new IllegalStateException("not an endpoint of the API, or no HTTP response: " + type);
-        }
-        write(value instanceof Deferred<?> deferred ? deferred.await() : value, operation.status(), asked, response);
-    }
-
     /**
      * Writes what an endpoint has returned.
      *
      * @param status HTTP status of a success
      * @throws IOException if the client has gone. Any other exception is logged as an internal error
      */
-    public void write(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
+    public void write(@Nullable Object value, int status, RestRequest request, RestResponse response)
             throws IOException {
         try {
             answer(value, status, request, response);
@@ -90,32 +61,32 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         }
     }
 
-    private void answer(@Nullable Object value, int status, HttpServletRequest request, HttpServletResponse response)
+    private void answer(@Nullable Object value, int status, RestRequest request, RestResponse response)
             throws IOException {
         var reply = switch (value) {
             case Result<?> result -> new Reply.Plain(result);
             case Reply other -> other;
             case null, default -> throw new IllegalStateException("neither a Result nor a Reply: " + value);
         };
-        if (request.getAttribute(WaitingRequests.REFUSAL) instanceof Problem refusal && hadNoEffect(request, reply)) {
-            ProblemResponses.write(refusal, mapper, response);
-        } else if (reply instanceof Reply.Streamed streamed && request.getMethod().equals("HEAD")) {
+        if (request.refusal().isPresent() && hadNoEffect(request, reply)) {
+            ProblemResponses.write(request.refusal().get(), mapper, response);
+        } else if (reply instanceof Reply.Streamed streamed && request.method().equals("HEAD")) {
             write(headersOf(streamed), status, response);
         } else {
             // Streams count their news, and most answers to other methods are like their requests.
-            boolean isRead = request.getMethod().equals("GET") && !(reply instanceof Reply.Streamed);
+            boolean isRead = request.method().equals("GET") && !(reply instanceof Reply.Streamed);
             long bytes = (isRead ? USUAL_BYTES : 0) + AnswerSize.of(reply);
             if (bytes == 0) {
                 write(reply, status, response);
             } else {
-                unread.write(ClientConnection.of(request), bytes, () -> write(reply, status, response));
+                unread.write(request.connection(), bytes, () -> write(reply, status, response));
             }
         }
     }
 
     /** A refusal says so. But a lock can be granted before its request has left the queue. */
-    private static boolean hadNoEffect(HttpServletRequest request, Reply reply) {
-        if (request.getMethod().equals("GET") || request.getMethod().equals("HEAD")) {
+    private static boolean hadNoEffect(RestRequest request, Reply reply) {
+        if (request.isRead()) {
             return true;
         }
         return reply instanceof Reply.Plain(Result.Failed<?> failed)
@@ -137,7 +108,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         return new Reply.Streamed(headers, reply.position(), reply.known());
     }
 
-    private void write(Reply reply, int status, HttpServletResponse response) throws IOException {
+    private void write(Reply reply, int status, RestResponse response) throws IOException {
         switch (reply) {
             case Reply.Plain(var result) -> write(result, status, response);
             case Reply.Created(var result, var location) -> {
@@ -147,8 +118,8 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
             case Reply.Formatted(var body, var _, var contentType, var position, var known) -> {
                 headers(position, known, response);
                 response.setStatus(200);
-                response.setContentType(contentType);
-                body.writeTo(response.getOutputStream());
+                response.setHeader("Content-Type", contentType);
+                body.writeTo(response.body());
             }
             case Reply.File(var bytes, var name, var position) -> {
                 headers(position, CausalContext.EMPTY, response);
@@ -156,9 +127,9 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                 response.setHeader(
                         "Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(sha256(bytes)) + ":");
                 response.setStatus(200);
-                response.setContentType("application/octet-stream");
-                response.setContentLength(bytes.length);
-                response.getOutputStream().write(bytes);
+                response.setHeader("Content-Type", "application/octet-stream");
+                response.setHeader("Content-Length", Integer.toString(bytes.length));
+                response.body().write(bytes);
             }
             case Reply.Streamed(var stream, var position, var known) -> {
                 headers(position, known, response);
@@ -172,7 +143,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
      *
      * @param status HTTP status of a success
      */
-    public void write(Result<?> result, int status, HttpServletResponse response) throws IOException {
+    private void write(Result<?> result, int status, RestResponse response) throws IOException {
         switch (result) {
             case Result.Ok<?>(var body, var position, var known) -> {
                 headers(position, known, response);
@@ -180,9 +151,9 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
                     response.setStatus(status);
                 } else {
                     response.setStatus(status);
-                    response.setContentType("application/json");
+                    response.setHeader("Content-Type", "application/json");
                     // A page of events can be larger than all buffers, so it is never in memory as a whole.
-                    mapper.writeValue(response.getOutputStream(), body);
+                    mapper.writeValue(response.body(), body);
                 }
             }
             case Result.Failed<?>(var problem, var position, var known) -> {
@@ -192,7 +163,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         }
     }
 
-    private void headers(Position position, CausalContext known, HttpServletResponse response) {
+    private void headers(Position position, CausalContext known, RestResponse response) {
         response.setHeader(POSITION, position.toString());
         response.setHeader(FirstPositions.HEADER, firstPositions.get().toString());
         response.setHeader("Cache-Control", "no-store"); // the state may change at any time
@@ -210,14 +181,14 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
         }
     }
 
-    private static void stream(Reply.Stream stream, HttpServletResponse response) throws IOException {
+    private static void stream(Reply.Stream stream, RestResponse response) throws IOException {
         response.setStatus(200);
-        response.setContentType("text/event-stream");
+        response.setHeader("Content-Type", "text/event-stream");
         // Without these headers, proxies could hold events back and caches could repeat them.
         response.setHeader("Cache-Control", "no-cache");
         response.setHeader("X-Accel-Buffering", "no");
         // The stream itself sends the headers: if the client has gone, only the stream can give up its place.
-        stream.writeTo(new FilterOutputStream(response.getOutputStream()) {
+        stream.writeTo(new FilterOutputStream(response.body()) {
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
                 out.write(bytes, from, length);
@@ -225,7 +196,7 @@ public final class ReplyWriter implements HandlerMethodReturnValueHandler {
 
             @Override
             public void flush() throws IOException {
-                response.flushBuffer();
+                response.flush();
             }
         });
     }

@@ -6,12 +6,9 @@ import dev.synod.service.NodeClient;
 import dev.synod.service.OperatorReason;
 import dev.synod.service.PageRequest;
 import dev.synod.service.RequestContext;
-import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.RequestValidation;
-import dev.synod.service.Requester;
-import jakarta.servlet.http.HttpServletRequest;
+import dev.synod.service.RequestValidation.DurationLimits;
 import java.time.Duration;
-import java.util.Enumeration;
 import java.util.Optional;
 
 /**
@@ -27,9 +24,6 @@ public final class RequestContexts {
 
     public static final String SYNOD_SESSION = "Synod-Session";
 
-    /** The request attribute with the {@link Requester}, if the instance knows its callers. */
-    public static final String REQUESTER = Requester.class.getName();
-
     private static final Duration LOOK_UP = Duration.ofSeconds(1);
 
     private static final DurationLimits TIMEOUT =
@@ -42,44 +36,42 @@ public final class RequestContexts {
     }
 
     /** For an endpoint that ignores the caller's causal context. */
-    public RequestContext of(HttpServletRequest request) {
+    public RequestContext of(RestRequest request) {
         return of(request, CausalContext.EMPTY, LOOK_UP);
     }
 
     /** For an endpoint that takes {@link ApiParameter#SYNOD_CONTEXT}. */
-    public RequestContext knowing(HttpServletRequest request) {
+    public RequestContext knowing(RestRequest request) {
         return of(request, context(request), LOOK_UP);
     }
 
     /**
      * For an endpoint that takes {@link ApiParameter#SYNOD_CONTEXT} and may wait.
      *
-     * @param lookUp how often a waiting request checks that its client is still connected
+     * @param lookUp how often a waiting request checks that this instance is not closing
      */
-    public RequestContext knowing(HttpServletRequest request, Duration lookUp) {
+    public RequestContext knowing(RestRequest request, Duration lookUp) {
         return of(request, context(request), lookUp);
     }
 
-    private RequestContext of(HttpServletRequest request, CausalContext known, Duration lookUp) {
+    private RequestContext of(RestRequest request, CausalContext known, Duration lookUp) {
         checkReason(request);
         return new RequestContext(
                 known,
                 ApiParameter.CONSISTENCY.in(request),
                 waiting.waiter(request, lookUp),
                 RequestContext.TopicAccess.ALL,
-                request.getAttribute(REQUESTER) instanceof Requester requester
-                        ? Optional.of(requester)
-                        : Optional.empty());
+                request.requester());
     }
 
-    private static void checkReason(HttpServletRequest request) {
+    private static void checkReason(RestRequest request) {
         var validation = new RequestValidation();
         new OperatorReason("", ApiParameter.REASON.in(request)).check(validation);
         validation.check();
     }
 
     /** The page of a listing that the request asks for. */
-    public static PageRequest page(HttpServletRequest request) {
+    public static PageRequest page(RestRequest request) {
         return new PageRequest(
                 ApiParameter.PREFIX.in(request),
                 ApiParameter.LIMIT.in(request),
@@ -89,26 +81,21 @@ public final class RequestContexts {
     }
 
     /**
-     * Reads how long the client of a request listens, which is at most a day. Called once, as soon as the request is
+     * Reads how long the client of a request listens, which is at most a day. Called as soon as the request is
      * served.
      */
-    static void readTimeout(HttpServletRequest request) {
+    public static void readTimeout(RestRequest request) {
         var text = only(request, SYNOD_TIMEOUT);
-        if (text.isPresent()) {
+        if (text.isPresent() && request.givesUpAt().isEmpty()) {
             RequestValidation validation = new RequestValidation();
             Duration left = validation.duration(SYNOD_TIMEOUT, text, TIMEOUT);
             validation.check();
-            request.setAttribute(SYNOD_TIMEOUT, System.nanoTime() + left.toNanos());
+            request.setGivesUpAt(System.nanoTime() + left.toNanos());
         }
     }
 
-    /** When the client of a request gives up, by {@link System#nanoTime}. */
-    static Optional<Long> givesUpAt(HttpServletRequest request) {
-        return request.getAttribute(SYNOD_TIMEOUT) instanceof Long nanos ? Optional.of(nanos) : Optional.empty();
-    }
-
     /** Reads a position from a header. */
-    public static Optional<Long> position(HttpServletRequest request, String header) {
+    public static Optional<Long> position(RestRequest request, String header) {
         Optional<String> text = only(request, header);
         if (text.isEmpty()) {
             return Optional.empty();
@@ -120,12 +107,12 @@ public final class RequestContexts {
     }
 
     /** The key that identifies the request, so that a retry is recognized. */
-    public static Optional<String> idempotencyKey(HttpServletRequest request) {
+    public static Optional<String> idempotencyKey(RestRequest request) {
         return only(request, IDEMPOTENCY_KEY);
     }
 
     /** The caller's causal context; empty if the header is missing. */
-    public static CausalContext context(HttpServletRequest request) {
+    public static CausalContext context(RestRequest request) {
         return only(request, CausalContext.HEADER)
                 .map(text -> {
                     RequestValidation validation = new RequestValidation();
@@ -137,20 +124,15 @@ public final class RequestContexts {
     }
 
     /** The session that publishes, for bodies that do not name it. */
-    public static Optional<String> session(HttpServletRequest request) {
+    public static Optional<String> session(RestRequest request) {
         return only(request, SYNOD_SESSION);
     }
 
-    private static Optional<String> only(HttpServletRequest request, String header) {
-        String first = request.getHeader(header);
-        if (first == null) {
-            return Optional.empty();
-        }
-        Enumeration<String> all = request.getHeaders(header);
-        all.nextElement();
-        if (all.hasMoreElements()) {
+    private static Optional<String> only(RestRequest request, String header) {
+        var all = request.head().headers().getOrEmpty(header);
+        if (all.size() > 1) {
             throw InvalidRequestException.because(header, "must be given once");
         }
-        return Optional.of(first.strip());
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.getFirst().strip());
     }
 }

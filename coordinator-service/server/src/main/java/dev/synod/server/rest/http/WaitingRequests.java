@@ -1,7 +1,6 @@
 package dev.synod.server.rest.http;
 
 import dev.synod.service.RequestWaiter;
-import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,15 +11,12 @@ import java.util.concurrent.TimeoutException;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Lets requests wait for a change, each on its own virtual thread. Each thread regularly checks that its client is
- * still connected and that this instance is not closing.
+ * Lets requests wait for a change, each on its own virtual thread. A wait ends at once if its client has gone,
+ * and each thread regularly checks that this instance is not closing.
  *
  * <p>It stops before the web server, so that waiting requests end and the server need not wait for them.
  */
 public final class WaitingRequests implements SmartLifecycle {
-
-    /** The request attribute with the problem that ended a wait, because the caller may no longer wait. */
-    static final String REFUSAL = WaitingRequests.class.getName() + ".refusal";
 
     private static final Duration PERMITTED_FOR = Duration.ofSeconds(1);
 
@@ -32,23 +28,23 @@ public final class WaitingRequests implements SmartLifecycle {
         this.places = places;
     }
 
-    /** Creates the waiter of a request. It checks every {@code lookUp} that the client is still connected. */
-    public RequestWaiter waiter(HttpServletRequest request, Duration lookUp) {
+    /** Creates the waiter of a request. It checks every {@code lookUp} that this instance is not closing. */
+    public RequestWaiter waiter(RestRequest request, Duration lookUp) {
         return new Waiter(request, lookUp);
     }
 
     private final class Waiter implements RequestWaiter {
 
-        private final HttpServletRequest request;
+        private final RestRequest request;
         private final ClientConnection connection;
         private final Optional<Long> givesUpAt;
         private final Duration lookUp;
         private long permittedAt = System.nanoTime();
 
-        private Waiter(HttpServletRequest request, Duration lookUp) {
+        private Waiter(RestRequest request, Duration lookUp) {
             this.request = request;
-            this.connection = ClientConnection.of(request);
-            this.givesUpAt = RequestContexts.givesUpAt(request);
+            this.connection = request.connection();
+            this.givesUpAt = request.givesUpAt();
             this.lookUp = lookUp;
         }
 
@@ -96,8 +92,8 @@ public final class WaitingRequests implements SmartLifecycle {
                 return false;
             }
             permittedAt = nanos();
-            var refusal = Permission.of(request).refusal();
-            refusal.ifPresent(problem -> request.setAttribute(REFUSAL, problem));
+            var refusal = request.sender().flatMap(sender -> sender.permission().refusal());
+            refusal.ifPresent(request::refuse);
             return refusal.isPresent();
         }
 
@@ -105,25 +101,25 @@ public final class WaitingRequests implements SmartLifecycle {
         public <T> Waited<T> await(CompletableFuture<T> change) {
             checkThread();
             connection.startWaiting();
+            var changeOrGone = CompletableFuture.anyOf(change, connection.gone());
             while (true) {
                 if (!open && !change.isDone()) { // also for streams whose news always come in time
                     change.cancel(false);
                     return new Waited.Closing<>();
                 }
-                if (limit(lookUp).isZero() || isRefused()) {
+                if (connection.gone().isDone() || limit(lookUp).isZero() || isRefused()) {
                     change.cancel(false);
                     return new Waited.ClientGone<>();
                 }
                 try {
-                    return new Waited.Answered<>(change.get(lookUp.toMillis(), TimeUnit.MILLISECONDS));
+                    changeOrGone.get(lookUp.toMillis(), TimeUnit.MILLISECONDS);
+                    if (change.isDone()) {
+                        return new Waited.Answered<>(change.get());
+                    }
                 } catch (TimeoutException stillWaiting) {
                     if (!open) {
                         change.cancel(false);
                         return new Waited.Closing<>();
-                    }
-                    if (connection.isGone()) {
-                        change.cancel(false);
-                        return new Waited.ClientGone<>();
                     }
                 } catch (ExecutionException nodeEnded) {
                     return new Waited.Closing<>();

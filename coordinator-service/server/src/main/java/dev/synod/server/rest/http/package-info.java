@@ -1,10 +1,10 @@
 /**
  * The HTTP part of the API, without the endpoints: strict parsing, limits, waiting clients, and responses.
  *
- * <p>Door: {@link RequestContexts} on the way in, {@link ReplyWriter} on the way out. Imports: {@code
- * dev.synod.service}, {@code dev.synod.api}, Jackson, servlet, Tomcat and Spring MVC types.
+ * <p>Door: {@link Dispatcher}. Imports: {@code dev.synod.service}, {@code dev.synod.api},
+ * {@code dev.synod.server.security}, Jackson and Spring Web.
  *
- * <p>Read first: {@link ApiOperation}, {@link ReplyWriter}, then {@link WaitingRequests}.
+ * <p>Read first: {@link Dispatcher}, {@link RestRequest}, then {@link ReplyWriter}.
  */
 @NullMarked
 package dev.synod.server.rest.http;

@@ -16,6 +16,7 @@ import dev.synod.node.port.MemoryJournal;
 import dev.synod.node.port.NodePorts;
 import dev.synod.server.rest.event.TopicController.EventStream;
 import dev.synod.server.rest.http.Reply;
+import dev.synod.server.rest.http.Requests;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.rest.http.WaitingRequests;
@@ -31,13 +32,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.mock.web.MockHttpServletRequest;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The bounds of streams, with smaller ones than an instance has. */
@@ -73,10 +74,10 @@ class EventStreamTest {
     }
 
     private Reply open(CausalContext known) {
-        var waiter = new WaitingRequests(new Semaphore(1)).waiter(new MockHttpServletRequest(), Duration.ofSeconds(1));
+        var waiter = new WaitingRequests(new Semaphore(1)).waiter(Requests.get(), Duration.ofSeconds(1));
         var texts = new ServerSentEvents(new JsonMapper(), events.mapper(), new UnreadAnswers(1 << 20));
         var request = new RequestContext(known, waiter);
-        var stream = new EventStream(events, texts, "t", Optional.of("0"), request, () -> false);
+        var stream = new EventStream(events, texts, "t", Optional.of("0"), request, CompletableFuture::new);
         return streams.open(stream, events.overloaded());
     }
 

@@ -3,6 +3,7 @@ package dev.synod.server.rest.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -87,17 +88,6 @@ class ClientPlacesTest {
         assertThat(places.enter(new Client(false), 300)).as("no pause after a search with a result").isTrue();
     }
 
-    @Test
-    void endWithTheTimeOfWhoIsLate() {
-        var late = new Client(true);
-        places.enter(late, 1);
-
-        places.disconnectLate();
-
-        assertThat(late.disconnected).isTrue();
-        assertThat(places.enter(new Client(false), 1)).isTrue();
-    }
-
     private static final class Client implements ClientConnection {
 
         private boolean slow;
@@ -110,8 +100,8 @@ class ClientPlacesTest {
         }
 
         @Override
-        public boolean isGone() {
-            return false;
+        public CompletableFuture<?> gone() {
+            return new CompletableFuture<>();
         }
 
         @Override
@@ -122,11 +112,6 @@ class ClientPlacesTest {
         @Override
         public boolean isAwaited() {
             timesAsked++;
-            return slow;
-        }
-
-        @Override
-        public boolean isLate() {
             return slow;
         }
 

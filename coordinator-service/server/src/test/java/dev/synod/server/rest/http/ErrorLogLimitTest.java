@@ -11,12 +11,13 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.web.server.adapter.HttpWebHandlerAdapter;
 
 /** Can requests that fail fill the log, or hide the errors of the node? */
 class ErrorLogLimitTest {
 
-    private static final String OURS = ProblemExceptionHandler.class.getName();
-    private static final String TOMCATS = "org.apache.catalina.core.ContainerBase.[Tomcat].[localhost]";
+    private static final String OURS = HttpProblems.class.getName();
+    private static final String OF_PAGES = HttpWebHandlerAdapter.class.getName();
 
     private final LoggerContext logs = new LoggerContext();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -33,7 +34,7 @@ class ErrorLogLimitTest {
     void aFloodGetsTenStackTracesAndOneWarningEachMinute() {
         for (int minute = 1; minute <= 2; minute++) {
             fail(OURS, 100);
-            fail(TOMCATS, 100);
+            fail(OF_PAGES, 100);
 
             assertThat(count(Level.ERROR)).isEqualTo(10L * minute);
             assertThat(count(Level.WARN)).isEqualTo(minute);
@@ -43,7 +44,7 @@ class ErrorLogLimitTest {
 
     @Test
     void otherErrorsAreAllLogged() {
-        fail(TOMCATS, 100);
+        fail(OF_PAGES, 100);
         fail("dev.synod.node.Node", 100);
 
         assertThat(count(Level.ERROR)).isEqualTo(110);

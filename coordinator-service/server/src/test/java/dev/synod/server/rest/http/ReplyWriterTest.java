@@ -9,14 +9,12 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.name.Position;
 import dev.synod.service.Result;
-import jakarta.servlet.ServletOutputStream;
-import jakarta.servlet.WriteListener;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An {@link IOException} says that the client has gone. Any other exception is logged as an internal error. */
@@ -74,37 +72,24 @@ class ReplyWriterTest {
     }
 
     private int statusAfterRefusal(String method, Result<?> result) throws IOException {
-        var request = new MockHttpServletRequest(method, "/v1/locks/l/holds/h");
-        request.setAttribute(WaitingRequests.REFUSAL, Problem.of(ProblemType.UNAUTHENTICATED, "too late", Map.of()));
-        var response = new MockHttpServletResponse();
+        var request = Requests.of(method, Map.of(), CompletableFuture::new);
+        request.refuse(Problem.of(ProblemType.UNAUTHENTICATED, "too late", Map.of()));
+        var response = new Requests.Recorded(OutputStream.nullOutputStream());
         writer.write(result, 200, request, response);
-        assertThat(response.containsHeader("WWW-Authenticate")).isEqualTo(response.getStatus() == 401);
-        return response.getStatus();
+        assertThat(response.header("WWW-Authenticate") != null).isEqualTo(response.status() == 401);
+        return response.status();
     }
 
     private Exception failure(Object reply) {
-        var response = new MockHttpServletResponse() {
-            @Override
-            public ServletOutputStream getOutputStream() {
-                return new Closed();
-            }
-        };
-        return catchException(() -> writer.write(reply, 200, new MockHttpServletRequest(), response));
+        var response = new Requests.Recorded(new Closed());
+        return catchException(() -> writer.write(reply, 200, Requests.get(), response));
     }
 
-    private final class Closed extends ServletOutputStream {
+    private final class Closed extends OutputStream {
 
         @Override
         public void write(int value) throws IOException {
             throw brokenPipe;
         }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public void setWriteListener(WriteListener listener) {}
     }
 }

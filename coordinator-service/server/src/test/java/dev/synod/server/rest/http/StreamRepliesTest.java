@@ -8,14 +8,13 @@ import dev.synod.coordination.name.Position;
 import dev.synod.server.rest.http.StreamReplies.News;
 import dev.synod.service.RequestWaiter.Waited;
 import dev.synod.service.Result;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.mock.web.MockHttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
 
 class StreamRepliesTest {
@@ -31,16 +30,16 @@ class StreamRepliesTest {
         var stream = streams.open(new Once(), new Result.Ok<>("", Position.ZERO));
         assertThat(places.availablePermits()).isZero();
 
-        assertThatThrownBy(() -> writer.write(stream, 200, new MockHttpServletRequest(), new GoneClient()))
+        assertThatThrownBy(() -> writer.write(stream, 200, Requests.get(), new Requests.Recorded(new GoneClient())))
                 .hasMessageContaining("connection reset");
 
         assertThat(places.availablePermits()).isOne();
     }
 
-    private static final class GoneClient extends MockHttpServletResponse {
+    private static final class GoneClient extends ByteArrayOutputStream {
 
         @Override
-        public void flushBuffer() {
+        public void flush() {
             throw new UncheckedIOException(new IOException("connection reset"));
         }
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Which clients are disconnected if their answers keep too much memory. */
@@ -62,8 +63,8 @@ class UnreadAnswersTest {
     private record SlowClient(long name, List<Long> disconnected) implements ClientConnection {
 
         @Override
-        public boolean isGone() {
-            return false;
+        public CompletableFuture<?> gone() {
+            return new CompletableFuture<>();
         }
 
         @Override

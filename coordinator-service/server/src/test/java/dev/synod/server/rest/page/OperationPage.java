@@ -8,6 +8,7 @@ import dev.synod.api.event.Event;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.OneOrMore;
 import dev.synod.server.security.RequiresRight;
 import io.swagger.v3.oas.models.Operation;
@@ -41,6 +42,8 @@ final class OperationPage implements GlobalOperationCustomizer {
     private static final String JSON = "application/json";
     private static final String FILE = "application/octet-stream";
     private static final String EVENTS = "text/event-stream";
+
+    private static final List<String> CLOUD_EVENTS = List.of(MediaTypes.CLOUD_EVENT, MediaTypes.CLOUD_EVENTS);
 
     /** The first lines of an event, by what it contains. */
     private static final Map<Class<?>, String> STREAMED = Map.of(
@@ -111,9 +114,10 @@ final class OperationPage implements GlobalOperationCustomizer {
             var annotation =
                     parameter.getParameterAnnotation(org.springframework.web.bind.annotation.RequestBody.class);
             if (annotation != null) {
+                var others = takesSeveral(handler) ? CLOUD_EVENTS : List.<String>of();
                 return Optional.of(new RequestBody()
                         .required(annotation.required())
-                        .content(new Content().addMediaType(JSON, request(parameter.getParameterType()))));
+                        .content(withOthers(request(parameter.getParameterType()), others)));
             }
         }
         return Optional.empty();
@@ -156,9 +160,28 @@ final class OperationPage implements GlobalOperationCustomizer {
         } else if (streams) {
             response.setContent(new Content().addMediaType(EVENTS, events(answers.body())));
         } else if (answers.body() != Void.class) {
-            response.setContent(new Content().addMediaType(JSON, json(answers.body())));
+            var json = json(answers.body());
+            if (takesSeveral(handler)) {
+                json.schema(RecordSchemas.oneOrMore(json.getSchema()));
+            }
+            response.setContent(withOthers(json, get == null ? List.of() : List.of(get.produces())));
         }
         return response;
+    }
+
+    private static boolean takesSeveral(HandlerMethod handler) {
+        return Arrays.stream(handler.getMethod().getParameterTypes())
+                .anyMatch(type -> type.isAnnotationPresent(OneOrMore.class));
+    }
+
+    /** Other formats have their own specifications, so the page gives only their outer form. */
+    private static Content withOthers(MediaType json, List<String> types) {
+        var content = new Content().addMediaType(JSON, json);
+        for (var type : types) {
+            var form = type.endsWith("-batch+json") ? "array" : type.endsWith("json") ? "object" : "string";
+            content.putIfAbsent(type, new MediaType().schema(RecordSchemas.ofType(form)));
+        }
+        return content;
     }
 
     private MediaType events(Class<?> body) {
@@ -202,13 +225,13 @@ final class OperationPage implements GlobalOperationCustomizer {
         problems.add(ProblemType.NOT_ACCEPTABLE);
         problems.add(ProblemType.NOT_CAUGHT_UP);
         problems.add(ProblemType.INTERNAL);
+        problems.add(ProblemType.OVERLOADED);
         if (handler.hasMethodAnnotation(RequiresRight.class)) { // where callers are set
             problems.add(ProblemType.UNAUTHENTICATED);
             problems.add(ProblemType.FORBIDDEN);
         }
         if (answers.requires() == ApiOperation.Requirement.QUORUM) {
             problems.add(ProblemType.NO_QUORUM);
-            problems.add(ProblemType.OVERLOADED);
         }
         if (!handler.hasMethodAnnotation(GetMapping.class)) {
             problems.add(ProblemType.UNKNOWN_OUTCOME);

@@ -2,6 +2,7 @@ package dev.synod.server.rest.page;
 
 import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.RestRequest;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.PathItem;
@@ -25,7 +26,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.MediaType;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What makes the page, as Spring beans beside those of the API. */
@@ -82,12 +83,13 @@ public class PageConfiguration {
     }
 
     /**
-     * Tells springdoc of the endpoints: it looks for {@code @RestController}, whose replies Spring would write before
-     * the API's own writer is asked. The page shows one body a path and method, that of the API's own JSON, so an
+     * Tells springdoc of the endpoints: it looks for {@code @RestController}, and these are not served by WebFlux.
+     * The page shows one body a path and method, that of the API's own JSON, so an
      * endpoint for other types alone is left out.
      */
     @Autowired
     void find(@Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
+        SpringDocUtils.getConfig().addRequestWrapperToIgnore(RestRequest.class);
         mappings.getHandlerMethods().forEach((mapping, handler) -> {
             var types = mapping.getConsumesCondition().getConsumableMediaTypes();
             if (handler.hasMethodAnnotation(ApiOperation.class)

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JSON schemas of the API's records: what is required, what may be null and what may be absent, as the records say it.
@@ -58,14 +59,16 @@ final class RecordSchemas {
 
     private Schema<?> record(Class<?> type) {
         boolean isRequest = name(type).contains(REQUEST);
-        boolean leavesOut = isRequest || type.isAnnotationPresent(JsonInclude.class);
+        boolean leavesAllOut = isRequest || type.isAnnotationPresent(JsonInclude.class);
         Schema<?> schema = ofType("object");
         List<String> required = new ArrayList<>();
         for (RecordComponent component : type.getRecordComponents()) {
             boolean isOptional = component.getType() == Optional.class;
+            boolean leavesOut = leavesAllOut || component.getAccessor().isAnnotationPresent(JsonInclude.class);
+            boolean isNullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
             Schema<?> value = schema(isOptional ? argument(component.getGenericType(), 0) : component.getGenericType());
-            schema.addProperty(property(component), isOptional && !leavesOut ? orNull(value) : value);
-            if (!isOptional || !leavesOut) {
+            schema.addProperty(property(component), isOptional && (isRequest || !leavesOut) ? orNull(value) : value);
+            if (!(isOptional || isNullable) || !leavesOut) {
                 required.add(property(component));
             }
         }
@@ -144,7 +147,7 @@ final class RecordSchemas {
         return schema;
     }
 
-    private static JsonSchema ofType(String type) {
+    static JsonSchema ofType(String type) {
         JsonSchema schema = new JsonSchema();
         schema.setTypes(new LinkedHashSet<>(Set.of(type)));
         return schema;
