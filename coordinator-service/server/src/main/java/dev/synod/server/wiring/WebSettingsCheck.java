@@ -12,8 +12,14 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** Refuses the settings of Spring Boot's web servers that would have no effect here, or none on the API. */
 final class WebSettingsCheck {
 
-    private static final List<ConfigurationPropertyName> CHECKED =
-            names("server", "management.server", "spring.mvc", "spring.servlet", "spring.webflux", "spring.netty");
+    private static final List<ConfigurationPropertyName> CHECKED = names(
+            "server",
+            "management.server",
+            "management.endpoints.web.cors",
+            "spring.mvc",
+            "spring.servlet",
+            "spring.webflux",
+            "spring.netty");
 
     private static final List<String> WORKING = List.of(
             "server.port",

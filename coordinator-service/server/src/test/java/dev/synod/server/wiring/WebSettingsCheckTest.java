@@ -25,6 +25,7 @@ class WebSettingsCheckTest {
         "spring.webflux.base-path, add a prefix",
         "spring.mvc.servlet.path, add a prefix",
         "server.http2.enabled, Remove it",
+        "management.endpoints.web.cors.allowed-origins, Remove it",
         "server.netty.idle-timeout, Remove it",
         "server.ssl.server-name-bundles[0].bundle, one certificate",
         "server.tomcat.max-connections, synod.http.max-connections",
