@@ -33,7 +33,7 @@ spring:
     - org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerAutoConfiguration
     - org.springframework.boot.security.oauth2.server.resource.autoconfigure.reactive.ReactiveOAuth2ResourceServerAutoConfiguration
     - org.springframework.boot.security.oauth2.server.resource.autoconfigure.web.reactive.ReactiveOAuth2ResourceServerWebSecurityAutoConfiguration
-    # WebFlux serves only pages and probes. They take no bodies, and the API answers and counts their failures.
+    # WebFlux serves only pages and probes. They take no files, and the API answers and counts their failures.
     - org.springframework.boot.webflux.autoconfigure.ReactiveMultipartAutoConfiguration
     - org.springframework.boot.webflux.autoconfigure.WebFluxObservationAutoConfiguration
     - org.springframework.boot.webflux.autoconfigure.WebSessionIdResolverAutoConfiguration

@@ -44,6 +44,8 @@ class FailingRequestsTest {
                         "--server.port=" + apiPort,
                         "--management.server.port=" + healthPort,
                         "--management.server.address=127.0.0.1",
+                        "--management.endpoints.web.exposure.include=health,loggers",
+                        "--management.endpoint.loggers.access=unrestricted",
                         "--logging.level.org.springframework=warn", // as in production; logback-test.xml has off
                         "--spring.main.sources=" + Defect.class.getName(),
                         "--synod.node.data-dir=" + directory.resolve("data"))
@@ -72,6 +74,28 @@ class FailingRequestsTest {
     void aContentTypeWithAWildcardCountsAsNone() throws Exception {
         assertThat(status(healthPort, "/actuator/health", "Content-Type", "*/*")).isEqualTo(200);
         assertThat(status(healthPort, "/nothing", "Content-Type", "*/*")).isEqualTo(404);
+    }
+
+    /** WebFlux knows the controllers of the API too, and would call them without the checks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/cluster", "/%761/cluster", "//v1/cluster", "/v1%3Ba/cluster"})
+    void webFluxServesNoEndpointOfTheApi(String path) throws Exception {
+        assertThat(status(healthPort, path, "Accept", "*/*")).isEqualTo(404);
+        // Only a check refuses this header.
+        assertThat(status(apiPort, path, "Synod-Timeout", "soon")).isIn(400, 404);
+    }
+
+    @Test
+    void anEndpointOfActuatorGetsItsBody() throws Exception {
+        var logger = URI.create("http://127.0.0.1:" + healthPort + "/actuator/loggers/some.logger");
+        var change = HttpRequest.newBuilder(logger)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"configuredLevel\":\"TRACE\"}"));
+
+        assertThat(client.send(change.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(204);
+
+        assertThat(client.send(HttpRequest.newBuilder(logger).build(), BodyHandlers.ofString()).body())
+                .contains("TRACE");
     }
 
     /** Spring looks for a welcome page on each unknown path, and would warn each time. */

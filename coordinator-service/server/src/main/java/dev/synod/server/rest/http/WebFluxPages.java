@@ -66,7 +66,7 @@ public final class WebFluxPages implements RequestHandler {
         if (!headers.getAccept().stream().map(MediaType::getCharset).filter(Objects::nonNull).allMatch(UTF_8::equals)) {
             return Optional.of(HttpProblems.byStatus(406));
         }
-        var asked = new Asked(request.head(), headers);
+        var asked = new Asked(request, headers);
         var answer = new Answered(response);
         webFlux.handle(asked, answer).block();
         if (asked.getAttributes().get(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE) instanceof PathPattern pattern) {
@@ -80,7 +80,11 @@ public final class WebFluxPages implements RequestHandler {
     /** Without those for which WebFlux could throw. Anybody could otherwise fill the log with stack traces. */
     private static HttpHeaders headers(RestRequest.Head head) {
         var headers = HttpHeaders.copyOf(head.headers());
+        var type = headers.getFirst(HttpHeaders.CONTENT_TYPE);
         headers.remove(HttpHeaders.CONTENT_TYPE);
+        if (type != null && type.split(";", -1)[0].strip().equalsIgnoreCase(MediaTypes.JSON)) {
+            headers.setContentType(MediaType.APPLICATION_JSON);
+        }
         headers.remove(HttpHeaders.ORIGIN);
         try {
             var _ = headers.getAccept();
@@ -90,11 +94,14 @@ public final class WebFluxPages implements RequestHandler {
         return headers;
     }
 
-    /** No page takes a body or cookies. */
+    /** No page takes cookies, and only some endpoints of Actuator take a body. */
     private static final class Asked extends AbstractServerHttpRequest {
 
-        private Asked(RestRequest.Head head, HttpHeaders headers) {
-            super(HttpMethod.valueOf(head.method()), target(head), null, headers);
+        private final byte[] body;
+
+        private Asked(RestRequest request, HttpHeaders headers) {
+            super(HttpMethod.valueOf(request.method()), target(request.head()), null, headers);
+            body = request.bytes();
         }
 
         private static URI target(RestRequest.Head head) {
@@ -119,7 +126,7 @@ public final class WebFluxPages implements RequestHandler {
 
         @Override
         public Flux<DataBuffer> getBody() {
-            return Flux.empty();
+            return body.length == 0 ? Flux.empty() : Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(body));
         }
     }
 
