@@ -41,7 +41,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
-import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -82,11 +81,6 @@ import tools.jackson.databind.type.LogicalType;
     ApiSecurityConfiguration.class
 })
 public class RestConfiguration {
-
-    @Bean
-    static MessageSource messageSource() {
-        return new UntranslatedMessages();
-    }
 
     @Bean
     JsonMapperBuilderCustomizer jsonRules() {
