@@ -44,7 +44,7 @@
   </scm>
 
   <modules>
-    <module>test-report</module>
+    <module>coordinator-service/test-report</module>
     <module>coordinator-service/api</module>
     <module>client-starter/client</module>
     <module>coordinator-service/engine</module>
@@ -60,7 +60,7 @@
     <module>client-starter/sample</module>
     <module>client-starter/rolling</module>
     <module>helm</module>
-    <module>report</module>
+    <module>coordinator-service/report</module>
   </modules>
 
   <properties>

@@ -6,6 +6,7 @@
     <groupId>dev.synod</groupId>
     <artifactId>synod</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>synod-report</artifactId>
@@ -66,7 +67,7 @@
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.synod.testreport.BuildReport</argument>
-                <argument>${project.basedir}/..</argument>
+                <argument>${project.basedir}/../..</argument>
                 <argument>${maven.build.timestamp}</argument>
                 <argument>${tests.groups}</argument>
               </arguments>
