@@ -124,8 +124,10 @@ class SynodAutoConfigurationTest {
                 .run(context -> {
                     context.getBean(SynodAdvisors.class).elections().begin();
                     assertThat(context.getBean(Counted.class).run()).isNull();
-                    var health = context.getBean(HealthIndicator.class).health();
-                    assertThat(health).extracting(Health::getStatus).isEqualTo(Status.UP);
+                    assertThat(context.getBeansOfType(HealthIndicator.class).values())
+                            .extracting(HealthIndicator::health)
+                            .extracting(Health::getStatus)
+                            .containsOnly(Status.UP);
                 });
     }
 

@@ -145,7 +145,10 @@ class SynodObservationAutoConfigurationTest {
             context.getBean(ElectionMetrics.class).bindTo(late);
             context.getBean(BreakerMetrics.class).bindTo(late);
 
-            assertThat(OperatingPageTest.metersOf(late)).isEqualTo(OperatingPageTest.metersOnThePage());
+            var withoutEvents = OperatingPageTest.metersOnThePage().stream() // this application has none
+                    .filter(row -> !row.startsWith("`synod.listener.") && !row.startsWith("`synod.outbox."))
+                    .toList();
+            assertThat(OperatingPageTest.metersOf(late)).containsExactlyElementsOf(withoutEvents);
         });
     }
 

@@ -254,7 +254,7 @@ final class EventPublisher {
     private Optional<Outcome> again(
             PublishKeys.Key key, Predicate<Answered> isSame, SessionEntry session, Transition transition) {
         boolean isOfSession = key.scope().equals(session.process());
-        Optional<Answered> answered = keys.recall(key, transition.at())
+        Optional<Answered> answered = keys.recall(key)
                 .or(() -> isOfSession ? session.keys().find(key.text()) : Optional.empty());
         if (answered.isEmpty()) {
             return isOfSession && session.keys().isForgotten(key.text())

@@ -34,6 +34,9 @@ final class PublishKeys implements StateSection {
 
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
+    /** So many of the newest keys stay at any age: a clock that jumps must not publish a repeated request again. */
+    private static final int AGELESS = 1_000;
+
     /** The memory of a key and its result, without the texts. */
     private static final int KEY = 180;
 
@@ -86,14 +89,9 @@ final class PublishKeys implements StateSection {
         }
     }
 
-    /** Returns the result of the request that used a key. A key that is too old is forgotten instead. */
-    Optional<Answered> recall(Key key, Instant now) {
-        Use use = keys.get(key);
-        if (use != null && use.isExpired(now)) {
-            forget(key);
-            return Optional.empty();
-        }
-        return Optional.ofNullable(use).map(Use::answered);
+    /** Returns the result of the request that used a key. */
+    Optional<Answered> recall(Key key) {
+        return Optional.ofNullable(keys.get(key)).map(Use::answered);
     }
 
     /** Returns how many bytes a new key needs before its events are accepted. Level 11 does not ask for them. */
@@ -139,7 +137,7 @@ final class PublishKeys implements StateSection {
     /** Forgets some keys that are too old, in a decree that adds at most so many. */
     void expire(int added, Instant now) {
         int left = added + EXPIRED_AT_ONCE;
-        while (left-- > 0 && !keys.isEmpty() && keys.firstEntry().getValue().isExpired(now)) {
+        while (left-- > 0 && keys.size() > AGELESS && keys.firstEntry().getValue().isExpired(now)) {
             meter.work(1);
             forget(keys.firstEntry().getKey());
         }

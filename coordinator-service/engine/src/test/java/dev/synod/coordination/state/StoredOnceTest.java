@@ -190,14 +190,26 @@ class StoredOnceTest {
 
             play.now = play.now.plusSeconds(1);
 
-            assertThat(publish(shop, "key-2999")).isInstanceOf(Outcome.Published.class);
-            assertThat(play.topic("orders").last()).isEqualTo(3_002);
+            publish(shop, "later");
+            assertThat(publish(shop, "first")).isInstanceOf(Outcome.Published.class);
+            assertThat(play.topic("orders").last()).isEqualTo(3_003);
+        }
+
+        @Test
+        void aClockThatJumpsLeavesTheNewestKeys() {
+            Outcome first = publish(shop, "first");
+            play.now = play.now.plus(Duration.ofDays(1));
+            publish(shop, "second");
+
+            assertThat(publish(shop, "first")).isEqualTo(first);
         }
 
         @Test
         void aForgottenNumberIsRefused() {
             publish(shop, "7");
+            IntStream.range(0, 1_000).forEach(i -> publish(shop, "key-" + i));
             play.now = play.now.plus(Duration.ofHours(2));
+            publish(shop, "later");
 
             assertThat(publish(shop, "7")).isEqualTo(new Outcome.KeyForgotten("7"));
             assertThat(publish(shop, "8")).isInstanceOf(Outcome.Published.class);
