@@ -18,6 +18,9 @@ class RestoreScriptTest {
             .getCommand()
             .get(2);
 
+    @TempDir
+    private Path volume;
+
     @ParameterizedTest
     @CsvSource({
         "0, lost+found/none, '', true",
@@ -27,8 +30,8 @@ class RestoreScriptTest {
         "0, identity, stage=founded, false",
         "0, damaged-1/identity, stage=founded, false"
     })
-    void onlyAFoundersEmptyOrHalfRestoredVolumeIsFilled(
-            int pod, String file, String text, boolean restores, @TempDir Path volume) throws Exception {
+    void onlyAFoundersEmptyOrHalfRestoredVolumeIsFilled(int pod, String file, String text, boolean restores)
+            throws Exception {
         Chart.write(volume.resolve(file), text + "\n");
         var script = SCRIPT.replace("$$", "$") // as Kubernetes does
                 .replace("/var/lib/synod", "'" + volume + "'")

@@ -71,7 +71,7 @@ final class RequestFuzzTest extends FuzzTarget {
                 "PUT /v1/topics/t/consumers/c|{'sequence':0}",
                 "PUT /v1/topics/t/consumers/d|{'sequence':0,'holds':true,'store':'database','revision':0,"
                         + "'error':{'sequence':1,'attempts':2,'message':'m'}}",
-                "POST /v1/topics/t/batches|{'session':'p@1','source':'s','number':1,'mark':'m',"
+                "POST /v1/topics/t/batches|{'session':'mine@3','source':'s','number':1,'mark':'m',"
                         + "'events':[{'type':'t'}]}",
                 "POST /v1/topics/t/events|{'session':'mine@3','type':'a','key':'k','data':{'x':[1.50,null,'\u00e4']},"
                         + "'causes':[]}",
