@@ -40,7 +40,9 @@ record ApiRequest(
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
 
     ApiRequest {
-        for (var variable : variables) {
+        // A value in the query may be any text.
+        long inPath = path.chars().takeWhile(next -> next != '?').filter(next -> next == '{').count();
+        for (var variable : variables.subList(0, (int) Math.min(inPath, variables.size()))) {
             if (variable instanceof String name && PathNames.canChangePath(name)) {
                 var type = ProblemType.INVALID_REQUEST;
                 // The name may be a user's input of any length, so the text does not repeat it.

@@ -58,17 +58,18 @@ final class Shops implements AutoCloseable {
                 .collect(Collectors.joining(","));
         for (int i = 0; i < nodes; i++) {
             int id = i + 1;
-            coordinators.add(new ChildProcess(
-                    program,
-                    Ports.free(),
-                    directory.resolve("coordinator-" + id + ".log"),
-                    List.of(
-                            "server",
-                            "--synod.node.id=" + id,
-                            "--synod.node.data-dir=" + directory.resolve("data-" + id),
-                            "--synod.cluster.id=rolling",
-                            "--synod.cluster.members=" + members,
-                            "--synod.peer.port=" + ports[i])));
+            var words = new ArrayList<>(List.of(
+                    "server",
+                    "--synod.node.id=" + id,
+                    "--synod.node.data-dir=" + directory.resolve("data-" + id),
+                    "--synod.cluster.id=rolling",
+                    "--synod.cluster.members=" + members,
+                    "--synod.peer.port=" + ports[i]));
+            if (nodes == 1 && program.equals(SERVER)) { // release 0.1.0 does not know the setting
+                words.add("--synod.cluster.alone=true");
+            }
+            coordinators.add(
+                    new ChildProcess(program, Ports.free(), directory.resolve("coordinator-" + id + ".log"), words));
         }
         coordinators.forEach(ChildProcess::awaitReady);
     }

@@ -163,6 +163,7 @@ class HostileHandshakesIT {
                 "--server.ssl.bundle=node",
                 "--synod.node.id=1",
                 "--synod.cluster.members=1=127.0.0.1:" + peers,
+                "--synod.cluster.alone=true",
                 "--synod.peer.ssl-bundle=node",
                 "--management.server.port=" + operations,
                 "--synod.node.data-dir=" + directory.resolve("data")));
