@@ -180,7 +180,7 @@ final class EventPublisher {
 
     private Outcome withKey(PublishKeys.Key key, Command.Publish asked, SessionEntry session, Transition transition) {
         long print = print(asked.drafts());
-        Optional<Outcome> before = again(key, first -> first.isOf(asked.topic(), print), session, transition);
+        Optional<Outcome> before = again(key, first -> first.isOf(asked.topic(), print), session);
         if (before.isPresent()) {
             return before.get();
         }
@@ -205,7 +205,7 @@ final class EventPublisher {
                 return new Outcome.KeyReused(key.text());
             }
             Optional<Outcome> before = twin == null
-                    ? again(key, first -> first.isOf(asked.topic(), print(List.of(draft))), session, transition)
+                    ? again(key, first -> first.isOf(asked.topic(), print(List.of(draft))), session)
                     : Optional.empty();
             if (before.isEmpty()) {
                 fresh.put(key.text(), draft);
@@ -251,8 +251,7 @@ final class EventPublisher {
     }
 
     /** Returns the earlier result for a key; empty if the key is new. */
-    private Optional<Outcome> again(
-            PublishKeys.Key key, Predicate<Answered> isSame, SessionEntry session, Transition transition) {
+    private Optional<Outcome> again(PublishKeys.Key key, Predicate<Answered> isSame, SessionEntry session) {
         boolean isOfSession = key.scope().equals(session.process());
         Optional<Answered> answered = keys.recall(key)
                 .or(() -> isOfSession ? session.keys().find(key.text()) : Optional.empty());

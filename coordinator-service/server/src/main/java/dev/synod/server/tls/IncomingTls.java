@@ -19,7 +19,7 @@ public final class IncomingTls extends SslHandler {
     public static final long BYTES_PER_LIMIT = 16L << 20;
 
     private final StrangerMemory<Channel> memory;
-    private KeyDerivations derivations = new KeyDerivations();
+    private KeyDerivations derivations = new KeyDerivations(() -> {}); // until the handler is added
     private long bytesOfLimit;
 
     /**
@@ -37,10 +37,18 @@ public final class IncomingTls extends SslHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) throws Exception {
+        countAgain(context);
         super.handlerAdded(context);
         var _ = handshakeFuture().addListener(_ -> {
             memory.remove(context.channel());
-            derivations = new KeyDerivations();
+            countAgain(context);
+        });
+    }
+
+    /** Closes at once when the count is exceeded, or Netty would first send the answers to the updates. */
+    private void countAgain(ChannelHandlerContext context) {
+        derivations = new KeyDerivations(() -> {
+            var _ = context.close();
         });
     }
 
@@ -70,7 +78,7 @@ public final class IncomingTls extends SslHandler {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> decoded) throws SSLException {
         if (bytesOfLimit >= BYTES_PER_LIMIT) {
-            derivations = new KeyDerivations();
+            countAgain(context);
             bytesOfLimit = 0;
         }
         int before = bytes.readableBytes();

@@ -22,7 +22,13 @@ public final class KeyDerivations {
         Security.insertProviderAt(new CountingProvider(), 1);
     }
 
+    private final Runnable exceeded;
     private int count;
+
+    /** Creates a count of 0. {@code exceeded} runs in the step that derives one key too many, before that fails. */
+    KeyDerivations(Runnable exceeded) {
+        this.exceeded = exceeded;
+    }
 
     /** Runs a step of TLS. Fails as soon as all steps together have derived too many keys, and ever after. */
     public <T, X extends Exception> T limit(ScopedValue.CallableOp<T, X> step) throws X, SSLException {
@@ -44,6 +50,7 @@ public final class KeyDerivations {
         @Override
         public @Nullable Service getService(String type, String algorithm) {
             if (type.equals("KDF") && CURRENT.isBound() && ++CURRENT.get().count > MOST) {
+                CURRENT.get().exceeded.run();
                 throw new ProviderException("too many key updates"); // the engine closes, and throws an SSLException
             }
             return null;

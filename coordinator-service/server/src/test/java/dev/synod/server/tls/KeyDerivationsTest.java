@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** {@code HostileHandshakesIT} shows that the JDK's TLS derives its keys in this way. */
 class KeyDerivationsTest {
 
-    private final KeyDerivations derivations = new KeyDerivations();
+    private final KeyDerivations derivations = new KeyDerivations(() -> {});
     private int derived;
 
     @Test
@@ -28,7 +28,7 @@ class KeyDerivationsTest {
     @Test
     void doesNotLimitOtherWorkOfTheThread() throws NoSuchAlgorithmException, SSLException {
         derivations.limit(() -> derive(60));
-        new KeyDerivations().limit(() -> derive(60));
+        new KeyDerivations(() -> {}).limit(() -> derive(60));
 
         assertThat(derive(100)).isEqualTo(220);
     }
