@@ -305,7 +305,7 @@ class GreedyClientsIT {
 
     /** Nearly fills the topic with events that have no data, but 100 causes with long ids. */
     private void publishCauses() throws IOException {
-        var session = open("{\"process\":\"" + "p".repeat(200) + "\",\"ttl\":\"5m\"}");
+        var session = open("{\"process\":\"" + "p".repeat(185) + "\",\"ttl\":\"5m\"}");
         var event = "{\"session\":\"" + session + "\",\"type\":\"t\",\"data\":1";
         var cause = '"' + create("/v1/topics/big/events", event + "}") + '"';
         publish(WITH_CAUSES, 10, event + ",\"causes\":" + Collections.nCopies(100, cause) + "}");
