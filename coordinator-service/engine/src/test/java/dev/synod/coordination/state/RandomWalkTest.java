@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomWalkTest {
 
     private static final int STEPS = 500;
-    private static final EventLimits EVENTS = new EventLimits(4, 1 << 20, 6_000, 5, 3, 1_900, 2, 100);
+    private static final EventLimits EVENTS = new EventLimits(4, 1 << 20, 6_000, 5, 3, 1_900, 1, 100);
     private static final Quotas SMALL =
             Small.quotas(8, 5, 11, 3, 2, 7, 3, 1).with(new Quotas.OfRuns(2, 2)).with(EVENTS);
 
