@@ -63,8 +63,8 @@ class AotContextIT {
         assertThat(drawn).isEqualTo(assembled);
         assertThat(drawn.stream().map(answer -> answer.split(" ", 2)[0]))
                 .containsExactly(
-                        "401", "401", "401", "401", "200", "401", "200", // without a token
-                        "401", "401", "401", "401", "401", "401", "200", // with an unknown one
+                        "401", "401", "401", "401", "200", "404", "200", // without a token
+                        "401", "401", "401", "401", "401", "404", "200", // with an unknown one
                         "200", "403", "403", "403", "200", "404", "200");
     }
 
