@@ -88,7 +88,7 @@ final class HeapMeasurement {
         kinds.put("used name", (all, i) -> all.say(new Command.UseNames(
                 all.session(i), List.of(new NameUse(NameUse.Kind.JOB, "job-" + i, "application-" + i)))));
         kinds.put("cursor", (all, i) -> all.say(new Command.PutCursor(
-                new TopicName("topic-" + i % 100), new ConsumerName("consumer-" + i), 0, Command.Rewind.IGNORED)));
+                new TopicName("topic-" + i), new ConsumerName("consumer-" + i), 0, Command.Rewind.IGNORED)));
         kinds.put("event", (all, i) -> all.publish(ORDERS, i, "{}"));
         kinds.put("large event", (all, i) -> all.publish(ORDERS, i, "\"" + "x".repeat(2_000) + "\""));
         kinds.put("event of a publisher that knows a hundred others", HeapMeasurement::publishKnowing);
