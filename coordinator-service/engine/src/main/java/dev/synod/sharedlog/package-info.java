@@ -1,0 +1,11 @@
+/**
+ * A database in the place of Paxos: it orders the commands in one log, and each replica applies them to its own state.
+ *
+ * <p>Door: {@link LogStore}. Imports: {@code node}, {@code coordination}, {@code paxos}.
+ *
+ * <p>Read first: {@link LogStore}.
+ */
+@NullMarked
+package dev.synod.sharedlog;
+
+import org.jspecify.annotations.NullMarked;
