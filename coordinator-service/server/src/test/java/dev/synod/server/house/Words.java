@@ -46,6 +46,9 @@ final class Words {
     /** The log of the machine is a ledger, its entries are decrees. */
     private static final Pattern LOG_ENTRY = Pattern.compile("(?i)\\blog (entry|entries)\\b|[lL]ogEntr(y|ies)\\b");
 
+    /** Here a database commits the commands, and those who apply them are no nodes. */
+    private static final List<String> OF_SHARED_LOG = List.of("dev.synod.sharedlog", "dev.synod.server.replica");
+
     private Words() {}
 
     static List<Finding> misused(Source source) {
@@ -74,6 +77,9 @@ final class Words {
         var table = new TreeMap<>(EVERYWHERE);
         if (source.isIn("dev.synod.spring") || source.isIn("dev.synod.test")) { // their transactions are a database's
             table.keySet().removeAll(List.of("commit", "commits", "committed"));
+        }
+        if (OF_SHARED_LOG.stream().anyMatch(source::isIn)) {
+            table.keySet().removeAll(List.of("commit", "commits", "committed", "replica", "replicas"));
         }
         if (source.isIn("dev.synod.paxos")) {
             table.putAll(IN_CONSENSUS);
