@@ -11,8 +11,8 @@ import dev.synod.node.metrics.NodeCounters;
 import dev.synod.node.port.AdminDecision;
 import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.Answer;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.CommandAnswer;
-import dev.synod.node.port.Coordinator;
 import dev.synod.node.port.MessageSize;
 import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
@@ -49,7 +49,7 @@ import java.util.function.Function;
  * <p>While the loop sleeps, the thread of the transport runs short turns, and a local read runs in the thread that
  * asks. Two changes of thread would cost more.
  */
-public final class Node implements Coordinator, Transport.Inbox {
+public final class Node implements ClusterNode, Transport.Inbox {
 
     private static final long STATUS_EVERY = Duration.ofMillis(100).toNanos();
 

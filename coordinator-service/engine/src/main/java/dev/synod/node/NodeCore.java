@@ -557,10 +557,8 @@ final class NodeCore implements ConsensusDriver.Listener {
     }
 
     private void applied(Position position, CommandEnvelope envelope, ApplyResult applied) {
-        applied.changes().forEach(change -> expirations.onChange(change, now));
-        if (envelope.command() instanceof Command.LiftDelay lifted) {
-            expirations.delayLifted(lifted.lock(), lifted.since());
-        } else if (envelope.command() instanceof Command.ExpireSession(var session)
+        expirations.onApplied(envelope.command(), applied.changes(), now);
+        if (envelope.command() instanceof Command.ExpireSession(var session)
                 && commands.isOwn(envelope.id())
                 && applied.changes().contains(new StateChange.SessionOver(session))) {
             counters.expiries().add(1);

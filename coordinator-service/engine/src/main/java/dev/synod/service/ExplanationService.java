@@ -78,11 +78,15 @@ public final class ExplanationService {
                 consistency,
                 query,
                 (facts, position) ->
-                        new Result.Ok<>(InstanceReasons.add(node.status(), explain.apply(facts)), position),
+                        new Result.Ok<>(withOwnReason(explain.apply(facts)), position),
                 request);
     }
 
     private Viewer viewer(Viewer.ReadAccess access) {
         return new Viewer(clock.instant(), access);
+    }
+
+    private Explanation withOwnReason(Explanation explained) {
+        return node.status().map(status -> InstanceReasons.add(status, explained)).orElse(explained);
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.Coordinator;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.node.port.SilentSession;
@@ -201,7 +202,8 @@ public final class NodeClient {
 
     /** Tells a stream that there is no news. Ends it if this node is cut off, and so would not hear of any. */
     <T> Waited<Optional<T>> noNews(RequestContext request) {
-        return read(Consistency.LINEARIZABLE, state -> true, request) instanceof Answer.NoQuorum
+        var answer = read(Consistency.LINEARIZABLE, state -> true, request);
+        return answer instanceof Answer.NoQuorum || answer instanceof Answer.NotServing
                 ? new Waited.Closing<>()
                 : new Waited.Answered<>(Optional.empty());
     }
@@ -240,9 +242,9 @@ public final class NodeClient {
         return answer instanceof Answer.Done<List<SilentSession>> known ? known.value() : List.of();
     }
 
-    /** Returns what this node knows of itself and of the others. */
-    NodeStatus status() {
-        return coordinator.status();
+    /** Returns what this node knows of itself and of the others; empty if it is no node of a cluster. */
+    Optional<NodeStatus> status() {
+        return coordinator instanceof ClusterNode node ? Optional.of(node.status()) : Optional.empty();
     }
 
     // ---- answers
@@ -311,6 +313,6 @@ public final class NodeClient {
     }
 
     private Position applied() {
-        return new Position(status().appliedThrough().number());
+        return coordinator.applied();
     }
 }

@@ -65,12 +65,13 @@ public final class ProblemService {
 
     /** Whether nobody can read this node's state now, for a reason that its own problems name. */
     private boolean isOwnProblem(Result.Failed<ProblemList> failed) {
-        return node.status().storage().stalled() || failed.problem().type().equals(ProblemType.NOT_SERVING.urn());
+        return node.status().filter(status -> status.storage().stalled()).isPresent()
+                || failed.problem().type().equals(ProblemType.NOT_SERVING.urn());
     }
 
     private ProblemList list(List<Item> ofApplications) {
         return new ProblemList(Stream.of(
-                        NodeProblems.of(node.status(), releases.get()).stream(),
+                        node.status().stream().flatMap(status -> NodeProblems.of(status, releases.get()).stream()),
                         others.stream().flatMap(other -> other.problems().stream()),
                         ofApplications.stream())
                 .flatMap(items -> items)

@@ -13,10 +13,10 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.Node;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodeSettings.Limits;
 import dev.synod.server.rest.Browser.Look;
-import dev.synod.server.wiring.MachineClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ class DashboardSpeedTest {
         @Bean
         @Primary
         Node largeNode() {
-            return ServerUnderTest.node(new MachineClock(), Limits.STANDARD.withCapacity(256L << 20));
+            return ServerUnderTest.node(NodeClock.MACHINE, Limits.STANDARD.withCapacity(256L << 20));
         }
     }
 
@@ -57,7 +57,7 @@ class DashboardSpeedTest {
     private Http http;
 
     @Autowired
-    private Coordinator coordinator;
+    private ClusterNode coordinator;
 
     private void fill(String name, int sessions, int locksOfEach) {
         IntStream.range(0, sessions).forEach(number -> {

@@ -136,7 +136,7 @@ public final class VotingRight {
         return Optional.of(paxos.chosenThrough());
     }
 
-    /** See {@code Coordinator.found}. */
+    /** See {@code ClusterNode.found}. */
     AdminDecision found(Set<NodeId> without, Consumer<List<Effect>> perform) {
         if (!isFounding()) {
             return new AdminDecision.Declined("the cluster is founded already");

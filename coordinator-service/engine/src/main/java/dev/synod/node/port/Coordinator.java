@@ -7,18 +7,17 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
-import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The API of a node for the REST server and the embedded client. Any thread may call it. Every future completes when
- * its time limit is over at the latest, unless the loop stalls after it has begun the request. It completes
- * exceptionally only if the caller's query threw an exception, or as {@link #snapshot} says.
+ * The replicated state for the REST server and the embedded client, whether a cluster or a database orders the
+ * commands. Any thread may call it. Every future completes when its time limit is over at the latest, unless the loop
+ * stalls after it has begun the request. It completes exceptionally only if the caller's query threw an exception, or
+ * as {@link #snapshot} says.
  */
 public interface Coordinator {
 
@@ -54,15 +53,6 @@ public interface Coordinator {
     /** Returns the sessions that end soon unless their clients renew them. Only the president knows them. */
     CompletableFuture<Answer<List<SilentSession>>> silentSessions();
 
-    /** Asks the president to change the cluster itself. Repeats the request until the president decides. */
-    CompletableFuture<Answer<AdminDecision>> administer(AdminRequest wanted, Duration within);
-
-    /**
-     * Founds the cluster without these members, which have never started. Only this node can decide it, and only if it
-     * founds the cluster.
-     */
-    CompletableFuture<AdminDecision> found(Set<NodeId> without);
-
     /**
      * Makes a snapshot of this node's own state. Contacts no other node. Completes exceptionally if the node is
      * overloaded, is stalled or has ended.
@@ -72,12 +62,6 @@ public interface Coordinator {
     /** Where the cluster began, as far as this node knows. It does not wait. */
     FirstPositions firstPositions();
 
-    /** The status of the node after the last turn of its loop. */
-    NodeStatus status();
-
-    /**
-     * Hands the presidency over to {@code to}, or else to the most advanced peer. Completes with true when this node
-     * does not preside any more, and with false if the time limit is over first.
-     */
-    CompletableFuture<Boolean> handOver(Optional<NodeId> to, Duration within);
+    /** The last position that it has applied. */
+    Position applied();
 }

@@ -7,6 +7,19 @@ import java.util.concurrent.TimeUnit;
 /** The clock of the node's machine. */
 public interface NodeClock {
 
+    /** The clocks of this machine. */
+    NodeClock MACHINE = new NodeClock() {
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public Instant wall() {
+            return Instant.now();
+        }
+    };
+
     /** Monotonic nanoseconds from an arbitrary origin. The node uses them for all timeouts. */
     long nanos();
 

@@ -38,7 +38,7 @@ public final class AppliedState {
     }
 
     /** The number of requests that wait for a change or a position. */
-    int waiting() {
+    public int waiting() {
         return watches.size();
     }
 
@@ -96,6 +96,13 @@ public final class AppliedState {
         return apply(state, next, watches::onChange);
     }
 
+    /** Applies a command that is no decree, and notes its changes for the waiting requests. */
+    public ApplyResult apply(Position position, CommandEnvelope envelope) {
+        var result = envelope.applyTo(state, position);
+        result.changes().forEach(watches::onChange);
+        return result;
+    }
+
     /** Answers the requests whose wait has ended in this turn. */
     public void endTurn() {
         watches.checkChanged();
@@ -112,7 +119,7 @@ public final class AppliedState {
     }
 
     /** Runs a query on the state and answers with its result. */
-    <T> void answer(Function<CoordinationState, T> query, CompletableFuture<Answer<T>> answer) {
+    public <T> void answer(Function<CoordinationState, T> query, CompletableFuture<Answer<T>> answer) {
         try {
             if (!answer.isDone()) {
                 answer.complete(answerOf(query.apply(state)));
@@ -126,7 +133,7 @@ public final class AppliedState {
      * Waits until the query returns a value. Returns the action that ends the wait; empty if the request is already
      * answered.
      */
-    <T> Optional<Runnable> await(
+    public <T> Optional<Runnable> await(
             WatchKey key,
             Function<CoordinationState, Optional<T>> query,
             CompletableFuture<Answer<Optional<T>>> answer) {
@@ -147,7 +154,7 @@ public final class AppliedState {
     }
 
     /** See {@link WatchList#awaitPosition}. */
-    Runnable awaitPosition(Position wanted, CompletableFuture<Answer<Position>> answer) {
+    public Runnable awaitPosition(Position wanted, CompletableFuture<Answer<Position>> answer) {
         return watches.awaitPosition(wanted, answer);
     }
 

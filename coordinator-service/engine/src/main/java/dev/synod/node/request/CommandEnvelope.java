@@ -62,6 +62,16 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
         return state.apply(position, at, command, rules());
     }
 
+    /** Lowers a higher Lamport time in the caller's context to {@code highest}. */
+    public CommandEnvelope knowingAtMost(long highest) {
+        if (EncodedCommand.told(command) > highest
+                && command instanceof Command.WithContext(CausalContext context, Command known)) {
+            var lowered = new Command.WithContext(context.atMost(new LamportClock(highest)), known);
+            return new CommandEnvelope(level, id, at, lowered);
+        }
+        return this;
+    }
+
     public Rules rules() {
         return level >= FeatureLevel.LEVEL_12 ? Rules.LEVEL_12 : Rules.LEVEL_11;
     }
@@ -214,7 +224,7 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
         }
 
         /** Whether it is too large for a message. */
-        boolean isTooLarge() {
+        public boolean isTooLarge() {
             return size() > LARGEST;
         }
 
@@ -226,11 +236,7 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
             if (told <= highest) {
                 return payload;
             }
-            var envelope = CommandEnvelope.decode(payload);
-            var command = envelope.command() instanceof Command.WithContext(CausalContext context, Command known)
-                    ? new Command.WithContext(context.atMost(new LamportClock(highest)), known)
-                    : envelope.command();
-            return new CommandEnvelope(envelope.level(), envelope.id(), envelope.at(), command).encode();
+            return CommandEnvelope.decode(payload).knowingAtMost(highest).encode();
         }
     }
 }

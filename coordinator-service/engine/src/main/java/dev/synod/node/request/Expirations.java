@@ -126,6 +126,14 @@ public final class Expirations {
         }
     }
 
+    /** Notes what a command has begun and ended. */
+    public void onApplied(Command command, List<StateChange> changes, long now) {
+        changes.forEach(change -> onChange(change, now));
+        if (command instanceof Command.LiftDelay lifted) {
+            delayLifted(lifted.lock(), lifted.since());
+        }
+    }
+
     /** Replaces everything, because the state was replaced by a snapshot. */
     public void replaceAll(List<StateChange> beginnings, long now) {
         running.clear();
@@ -328,5 +336,24 @@ public final class Expirations {
             run.deadline = now - stalled + nanos;
             queue.add(new Due(run.deadline, 0, expiring, run));
         }
+    }
+
+    // ---- where renewals are in the log, and everyone measures
+
+    /** Returns the command that ends what has expired first. Each is returned once, or again after a renewal. */
+    public Optional<Command> takeEnd(long now) {
+        return takeExpired(now).map(Map.Entry::getValue);
+    }
+
+    /** Renews a session even if its end is taken, because the renewal makes that end void. */
+    public void renewDespiteEnd(SessionId session, long now) {
+        retryAfter(new Expiring.OfSession(session), now, timeToLive(session));
+        renew(List.of(session), now);
+    }
+
+    /** Returns when something may expire next, but at most {@code atLatest}. */
+    public long next(long atLatest) {
+        var first = queue.peek();
+        return first == null || first.deadline() + stalled - atLatest > 0 ? atLatest : first.deadline() + stalled;
     }
 }

@@ -1,6 +1,6 @@
 package dev.synod.simulation.sabotage;
 
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.Journal;
 import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
@@ -49,7 +49,7 @@ final class TimeLies {
                     public void received(NodeId from, PeerMessage message) {
                         super.received(from, message);
                         long now = machine.clock().nanos();
-                        if (!(honest instanceof Coordinator node && node.status().role() == Role.PRESIDING)) {
+                        if (!(honest instanceof ClusterNode node && node.status().role() == Role.PRESIDING)) {
                             last.put(machine.id(), now);
                         } else if (message instanceof Consensus(Message.Confirmed confirmed)
                                 && now - last.getOrDefault(machine.id(), now) > A_WHILE

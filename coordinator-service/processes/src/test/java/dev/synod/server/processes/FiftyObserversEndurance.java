@@ -16,6 +16,7 @@ import dev.synod.node.NodeLoop;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Journal;
 import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
 import dev.synod.node.port.NodeSettings;
 import dev.synod.node.port.NodeStatus;
@@ -26,7 +27,6 @@ import dev.synod.server.journal.Identity;
 import dev.synod.server.transport.PeerAddress;
 import dev.synod.server.transport.TcpTransport;
 import dev.synod.server.transport.TransportSettings;
-import dev.synod.server.wiring.MachineClock;
 import dev.synod.testreport.Ports;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ class FiftyObserversEndurance {
                 NodeSettings.Limits.STANDARD,
                 FeatureLevel.NEWEST);
         var node = new Node(settings, new NodePorts(
-                journal, transport, new MachineClock(), ThreadLocalRandom.current()::nextLong,
+                journal, transport, NodeClock.MACHINE, ThreadLocalRandom.current()::nextLong,
                 Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory())));
         var loop = new NodeLoop(node, Throwable::printStackTrace);
         transport.start(node);

@@ -3,7 +3,7 @@ package dev.synod.server.wiring;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.event.TopicTable;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Ballot;
 import java.time.Duration;
@@ -18,7 +18,7 @@ final class EventRetention {
 
     private static final Duration WITHIN = Duration.ofSeconds(5);
 
-    private final Coordinator node;
+    private final ClusterNode node;
     private final Optional<TopicTable.Window> wanted;
     private CompletableFuture<Boolean> look = CompletableFuture.completedFuture(false);
     /** The presidency in which the newest look was taken. */
@@ -27,7 +27,7 @@ final class EventRetention {
     private Optional<Ballot> seenIn = Optional.empty();
 
     /** @param wanted empty if the settings do not say */
-    EventRetention(Coordinator node, Optional<TopicTable.Window> wanted) {
+    EventRetention(ClusterNode node, Optional<TopicTable.Window> wanted) {
         this.node = node;
         this.wanted = wanted;
     }

@@ -7,7 +7,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.server.archive.ArchiveFence;
 import dev.synod.server.archive.ArchiveSource;
@@ -29,9 +29,9 @@ public final class LocalLedger implements ArchiveSource {
     /** Approximate size of one page's data. A page is in memory several times until the database has stored it. */
     private static final long LARGEST = 8L << 20;
 
-    private final Coordinator node;
+    private final ClusterNode node;
 
-    public LocalLedger(Coordinator node) {
+    public LocalLedger(ClusterNode node) {
         this.node = node;
     }
 

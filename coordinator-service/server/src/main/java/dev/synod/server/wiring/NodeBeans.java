@@ -101,7 +101,7 @@ class NodeBeans {
 
     @Bean
     NodeClock clock() {
-        return new MachineClock();
+        return NodeClock.MACHINE;
     }
 
     /** Seeded by the machine, so that nodes do not start elections at the same time. */

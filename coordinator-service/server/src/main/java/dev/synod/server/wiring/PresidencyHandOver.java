@@ -1,6 +1,6 @@
 package dev.synod.server.wiring;
 
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -16,10 +16,10 @@ final class PresidencyHandOver implements SmartLifecycle {
 
     private static final Duration BOUND = Duration.ofSeconds(2);
 
-    private final Coordinator coordinator;
+    private final ClusterNode coordinator;
     private volatile boolean running;
 
-    PresidencyHandOver(Coordinator coordinator) {
+    PresidencyHandOver(ClusterNode coordinator) {
         this.coordinator = coordinator;
     }
 

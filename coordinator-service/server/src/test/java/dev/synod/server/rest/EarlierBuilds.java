@@ -2,12 +2,12 @@ package dev.synod.server.rest;
 
 import dev.synod.node.Node;
 import dev.synod.node.port.Journal;
+import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
 import dev.synod.node.port.NodeSettings;
 import dev.synod.node.port.Transport;
 import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
-import dev.synod.server.wiring.MachineClock;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class EarlierBuilds {
                 new NodePorts(
                         journal,
                         transport,
-                        new MachineClock(),
+                        NodeClock.MACHINE,
                         bound -> ThreadLocalRandom.current().nextLong(bound),
                         Runnable::run));
     }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.fuzz.FuzzTarget;
 import dev.synod.node.Node;
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeClock;
 import dev.synod.node.snapshot.SnapshotCodec;
 import java.io.IOException;
@@ -209,8 +209,8 @@ final class RequestFuzzTest extends FuzzTarget {
 
         private static final int TURNS = 50;
 
-        private final Coordinator coordinator = (Coordinator) Proxy.newProxyInstance(
-                Coordinator.class.getClassLoader(), new Class<?>[] {Coordinator.class}, (proxy, method, arguments) -> {
+        private final ClusterNode coordinator = (ClusterNode) Proxy.newProxyInstance(
+                ClusterNode.class.getClassLoader(), new Class<?>[] {ClusterNode.class}, (proxy, method, arguments) -> {
                     try {
                         var result = method.invoke(this.node, arguments);
                         return result instanceof CompletableFuture<?> answer ? answered(answer) : result;
@@ -221,7 +221,7 @@ final class RequestFuzzTest extends FuzzTarget {
         private final Node node = start();
         private long nanos;
 
-        Coordinator coordinator() {
+        ClusterNode coordinator() {
             return coordinator;
         }
 

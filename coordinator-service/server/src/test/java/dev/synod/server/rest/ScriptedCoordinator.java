@@ -10,7 +10,7 @@ import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.AdminDecision;
 import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.node.port.SilentSession;
 import dev.synod.node.port.Snapshot;
@@ -31,15 +31,15 @@ import java.util.function.Function;
  * A node that can be told what to answer next, so that a test sees how the door takes answers that a healthy cluster of
  * one never gives. What is not told goes to the node itself.
  */
-final class ScriptedCoordinator implements Coordinator {
+final class ScriptedCoordinator implements ClusterNode {
 
-    private final Coordinator own;
+    private final ClusterNode own;
     private final Deque<Told> told = new ArrayDeque<>();
     private final List<Command> submitted = new CopyOnWriteArrayList<>();
     private final List<SessionId> renewed = new CopyOnWriteArrayList<>();
     private final AtomicInteger awaited = new AtomicInteger();
     private final AtomicInteger asked = new AtomicInteger();
-    private volatile Coordinator node;
+    private volatile ClusterNode node;
     private volatile Optional<NodeStatus> standing = Optional.empty();
     private final List<AdminRequest> moved = new CopyOnWriteArrayList<>();
     private volatile Optional<Answer<AdminDecision>> ruling = Optional.empty();
@@ -58,13 +58,13 @@ final class ScriptedCoordinator implements Coordinator {
 
     private record Told(Asked asked, Class<?> command, CompletableFuture<?> answer) {}
 
-    ScriptedCoordinator(Coordinator node) {
+    ScriptedCoordinator(ClusterNode node) {
         own = node;
         this.node = node;
     }
 
     /** What is not told goes to this node until {@link #forget}. */
-    void passTo(Coordinator other) {
+    void passTo(ClusterNode other) {
         node = other;
     }
 

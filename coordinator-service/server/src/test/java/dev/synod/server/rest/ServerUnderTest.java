@@ -10,7 +10,6 @@ import dev.synod.paxos.Founders;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.cluster.ClusterSettings;
 import dev.synod.server.transport.PeerAddress;
-import dev.synod.server.wiring.MachineClock;
 import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,7 +37,7 @@ class ServerUnderTest {
 
     @Bean
     Node node() {
-        return node(new MachineClock());
+        return node(NodeClock.MACHINE);
     }
 
     /** A cluster of one. */

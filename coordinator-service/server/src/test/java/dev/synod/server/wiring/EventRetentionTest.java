@@ -8,6 +8,7 @@ import dev.synod.node.NodeLoop;
 import dev.synod.node.SingleNode;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +28,7 @@ class EventRetentionTest {
             new NodePorts(
                     MemoryJournal.ofTemporaryCluster(),
                     (to, message) -> {},
-                    new MachineClock(),
+                    NodeClock.MACHINE,
                     bound -> ThreadLocalRandom.current().nextLong(bound),
                     Runnable::run));
 

@@ -13,6 +13,7 @@ import dev.synod.node.NodeLoop;
 import dev.synod.node.SingleNode;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.MemoryJournal;
+import dev.synod.node.port.NodeClock;
 import dev.synod.node.port.NodePorts;
 import dev.synod.server.rest.event.TopicController.EventStream;
 import dev.synod.server.rest.http.Reply;
@@ -20,7 +21,6 @@ import dev.synod.server.rest.http.Requests;
 import dev.synod.server.rest.http.StreamReplies;
 import dev.synod.server.rest.http.UnreadAnswers;
 import dev.synod.server.rest.http.WaitingRequests;
-import dev.synod.server.wiring.MachineClock;
 import dev.synod.service.EventService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.RequestContext;
@@ -51,7 +51,7 @@ class EventStreamTest {
             new NodePorts(
                     MemoryJournal.ofTemporaryCluster(),
                     (to, message) -> {},
-                    new MachineClock(),
+                    NodeClock.MACHINE,
                     bound -> ThreadLocalRandom.current().nextLong(bound),
                     Runnable::run));
     private final NodeLoop loop = new NodeLoop(node, cause -> {});

@@ -1,0 +1,117 @@
+package dev.synod.sharedlog;
+
+import dev.synod.node.port.NodeClock;
+import dev.synod.sharedlog.LogStore.StoredSnapshot;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * The daemon threads of a replica. One calls the database. One ends the requests whose time is over while that call
+ * hangs. One stores snapshots, over a connection of its own.
+ */
+public final class ReplicaLoop implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(Replica.class.getName());
+
+    private static final long WATCH_MILLIS = 200;
+
+    private final ReplicaSettings settings;
+    private final Supplier<? extends LogStore> stores;
+    private final Replica replica;
+    private final Thread thread = Thread.ofPlatform().name("synod-log").daemon().unstarted(this::run);
+    private final ScheduledExecutorService background =
+            Executors.newScheduledThreadPool(2, Thread.ofPlatform().name("synod-log-background").daemon().factory());
+    private final AtomicBoolean isStoring = new AtomicBoolean();
+    private volatile boolean closing;
+
+    private ReplicaLoop(ReplicaSettings settings, Supplier<? extends LogStore> stores, ReplicaListener listener) {
+        this.settings = settings;
+        this.stores = stores;
+        var random = new SplittableRandom(new SecureRandom().nextLong());
+        replica = new Replica(
+                settings, new Replica.Ports(NodeClock.MACHINE, random::nextLong, listener, this::store, this::wake));
+    }
+
+    /**
+     * Starts a replica, and does not wait for the database.
+     *
+     * @param stores returns a new store: one for the log, and one for each snapshot. The loop closes them
+     */
+    public static ReplicaLoop start(
+            ReplicaSettings settings, Supplier<? extends LogStore> stores, ReplicaListener listener) {
+        var loop = new ReplicaLoop(settings, stores, listener);
+        var unused = loop.background.scheduleWithFixedDelay(
+                loop.replica::endOverdueRequests, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
+        loop.thread.start();
+        return loop;
+    }
+
+    public Replica replica() {
+        return replica;
+    }
+
+    private void wake() {
+        LockSupport.unpark(thread);
+    }
+
+    private void run() {
+        try (var store = stores.get()) {
+            while (!closing) {
+                replica.nextCall().ifPresentOrElse(call -> call.apply(store).run(), this::sleep);
+            }
+            replica.stop("it has been closed");
+        } catch (RuntimeException | Error failure) {
+            LOG.log(Level.ERROR, "This instance has stopped reading the log in the database", failure);
+            replica.stop("it has stopped because of " + failure + ". Read its log, and restart it");
+        } finally {
+            background.shutdown();
+        }
+    }
+
+    private void sleep() {
+        long nanos = replica.dueNanos() - System.nanoTime();
+        if (!closing) { // the wait for the replica's lock may have used up the wake-up
+            LockSupport.parkNanos(this, nanos);
+        }
+    }
+
+    private void store(StoredSnapshot snapshot) {
+        if (!isStoring.compareAndSet(false, true)) {
+            return; // the next one takes its place
+        }
+        background.execute(() -> {
+            try (var store = stores.get()) {
+                store.store(snapshot);
+                store.truncate(settings.kept());
+                replica.snapshotEnded(Optional.empty());
+            } catch (LogStoreException failure) {
+                LOG.log(Level.WARNING, "The log in the database could not be truncated: " + failure.getMessage());
+                replica.snapshotEnded(Optional.ofNullable(failure.getMessage()));
+            } finally {
+                isStoring.set(false);
+            }
+        });
+    }
+
+    /** Waits for the calls of the database that are under way, and answers all requests. */
+    @Override
+    public void close() {
+        closing = true;
+        wake();
+        try {
+            thread.join();
+            background.close();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
