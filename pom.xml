@@ -55,6 +55,7 @@
     <module>client-starter/starter</module>
     <module>client-starter/processes</module>
     <module>client-starter/embedded</module>
+    <module>client-starter/database</module>
     <module>client-starter/starter-test</module>
     <module>client-starter/kotlin</module>
     <module>client-starter/sample</module>
@@ -152,6 +153,11 @@
       <dependency>
         <groupId>dev.synod</groupId>
         <artifactId>synod-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.synod</groupId>
+        <artifactId>synod-spring-boot-starter-database</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

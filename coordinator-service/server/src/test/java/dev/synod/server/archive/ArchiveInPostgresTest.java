@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.coordination.name.Position;
 import dev.synod.server.archive.Archive.WriteResult;
-import dev.synod.server.journal.jpa.PgBouncer;
 import dev.synod.server.journal.jpa.Postgres;
 import dev.synod.service.EventFilter;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ class ArchiveInPostgresTest extends ArchiveContract {
 
     @Test
     void itWorksBehindPgBouncerAndLeavesNothingInItsSessions(@TempDir Path directory) throws Exception {
-        try (var pooler = new PgBouncer(directory, "pooled_archive")) {
+        try (var pooler = Postgres.shared().pooled(directory, "pooled_archive")) {
             var settings = ArchiveSettings.shared(cluster, pooler.url(), Optional.of("postgres"), Optional.empty());
             try (var archive = Archive.open(settings, Story::json)) {
                 archive.claim(VoterDisks.parse("1=b"));

@@ -14,7 +14,8 @@ final class Words {
 
     /** Names of the JDK and of databases, which have words of their own. */
     private static final Pattern OF_OTHERS = Pattern.compile(
-            "(to|of|get)Epoch\\w*|\\w*[iI]ndexOf\\w*|checkIndex|IndexOutOf\\w*|synchronous_commit|setAutoCommit");
+            "(to|of|get)Epoch\\w*|\\w*[iI]ndexOf\\w*|checkIndex|IndexOutOf\\w*|synchronous_commit|setAutoCommit"
+                    + "|extract\\(epoch");
 
     private static final Pattern WORD = Pattern.compile("[A-Z]+(?![a-z])|[A-Z]?[a-z]+");
 
@@ -47,7 +48,8 @@ final class Words {
     private static final Pattern LOG_ENTRY = Pattern.compile("(?i)\\blog (entry|entries)\\b|[lL]ogEntr(y|ies)\\b");
 
     /** Here a database commits the commands, and those who apply them are no nodes. */
-    private static final List<String> OF_SHARED_LOG = List.of("dev.synod.sharedlog", "dev.synod.server.replica");
+    private static final List<String> OF_SHARED_LOG =
+            List.of("dev.synod.sharedlog", "dev.synod.server.replica", "dev.synod.spring.database");
 
     private Words() {}
 

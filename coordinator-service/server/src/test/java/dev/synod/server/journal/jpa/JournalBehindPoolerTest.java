@@ -34,7 +34,7 @@ class JournalBehindPoolerTest {
 
     @Test
     void votesAreKeptAndNothingStaysInTheSessions() throws Exception {
-        try (var pooler = new PgBouncer(directory, "pooled_journal")) {
+        try (var pooler = Postgres.shared().pooled(directory, "pooled_journal")) {
             var written = new ArrayList<Persist>();
             for (int start = 1; start <= 2; start++) {
                 try (var journal = JpaJournal.open(settings(pooler.url()), IDENTITY)) {
@@ -57,7 +57,7 @@ class JournalBehindPoolerTest {
     @Test
     void transactionsHaveTheSameSettingsAsWithoutIt() throws Exception {
         assertSettingsHold(Postgres.shared().url());
-        try (var pooler = new PgBouncer(directory, "pooled_settings")) {
+        try (var pooler = Postgres.shared().pooled(directory, "pooled_settings")) {
             assertSettingsHold(pooler.url());
         }
     }

@@ -2,6 +2,7 @@ package dev.synod.server.journal.jpa;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.synod.testreport.PgBouncer;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.Closeable;
 import java.io.IOException;
@@ -167,5 +168,11 @@ public final class Postgres {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** A new database behind a pooler. */
+    public PgBouncer pooled(Path directory, String database) throws IOException {
+        execute("create database " + database);
+        return new PgBouncer(directory, host(), port(), database);
     }
 }

@@ -1,8 +1,5 @@
-package dev.synod.server.journal.jpa;
+package dev.synod.testreport;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
-import dev.synod.testreport.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,22 +8,21 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
 
-/** PgBouncer in transaction mode before the shared PostgreSQL. Its clients take turns in two sessions. */
+/** PgBouncer in transaction mode before a database of PostgreSQL. Its clients take turns in two sessions. */
 public final class PgBouncer implements AutoCloseable {
 
     private final int port = Ports.free();
     private final Process process;
 
     /** Skips the test if the program is missing. */
-    public PgBouncer(Path directory, String database) throws IOException {
+    public PgBouncer(Path directory, String host, int hostPort, String database) throws IOException {
         var program = Stream.of((System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, "pgbouncer"))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(() -> abort("the program pgbouncer is missing"));
-        var postgres = Postgres.shared();
-        postgres.execute("create database " + database);
+                .orElseThrow(() -> new TestAbortedException("the program pgbouncer is missing"));
         var settings = Files.writeString(directory.resolve("pgbouncer.ini"), """
                 [databases]
                 pooled = host=%s port=%d dbname=%s user=postgres
@@ -41,7 +37,7 @@ public final class PgBouncer implements AutoCloseable {
                 log_connections = 0
                 log_disconnections = 0
                 %s
-                """.formatted(postgres.host(), postgres.port(), database, port, user()));
+                """.formatted(host, hostPort, database, port, user()));
         process = new ProcessBuilder(program.toString(), settings.toString()).redirectErrorStream(true).start();
         if (process.inputReader().lines().noneMatch(line -> line.contains("process up"))) {
             throw new IOException("pgbouncer has ended. Try it with " + settings);
