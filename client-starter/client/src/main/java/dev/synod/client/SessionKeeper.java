@@ -225,6 +225,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
         look();
     }
 
+    /** Loses all leases at once, and opens a new session: what Synod has granted may be void. Does not block. */
+    public void giveUp() {
+        active.ifPresent(ActiveSession::end);
+        look();
+    }
+
     /** A restored cluster may know the session, but not what it has released, read or published since the backup. */
     private void endIfRestored(FirstPositions firsts) {
         closers.keySet().stream()

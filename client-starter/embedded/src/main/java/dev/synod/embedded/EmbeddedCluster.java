@@ -42,7 +42,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Starts a cluster that uses the machine's clock and a thread of its own. */
     public static EmbeddedCluster running() {
-        return new EmbeddedCluster(new Drive.Running());
+        return new EmbeddedCluster(Drive.Running.alone());
     }
 
     /** Starts a cluster that uses a test's clock. Whatever takes time happens when the test advances the clock. */
@@ -52,7 +52,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /** Connects a client to the cluster. */
     public EmbeddedSynodClient connect() {
-        return new EmbeddedSynodClient(new ClusterConnection(drive, closed, waiting));
+        return new EmbeddedSynodClient(new ClusterConnection(drive, closed, waiting), Repetition.NONE);
     }
 
     /** Number of threads that wait in a request for a change. */
@@ -87,13 +87,10 @@ public final class EmbeddedCluster implements AutoCloseable {
         @Override
         void close();
 
-        /** Uses the machine's clock and a thread. */
-        final class Running implements Drive {
+        /** Uses the machine's clock and a thread, which {@code stop} ends. */
+        record Running(Coordinator node, Runnable stop) implements Drive {
 
-            private final Node node;
-            private final NodeLoop loop;
-
-            Running() {
+            static Running alone() {
                 var clock = new HeadStart() {
                     @Override
                     long origin() {
@@ -105,14 +102,10 @@ public final class EmbeddedCluster implements AutoCloseable {
                         return Instant.now();
                     }
                 };
-                node = presiding(clock);
-                loop = new NodeLoop(node, cause -> LOG.log(Level.ERROR, "the embedded cluster has stopped", cause));
+                var node = presiding(clock);
+                var loop = new NodeLoop(node, cause -> LOG.log(Level.ERROR, "the embedded cluster has stopped", cause));
                 loop.startAsDaemon();
-            }
-
-            @Override
-            public Coordinator node() {
-                return node;
+                return new Running(node, loop::close);
             }
 
             @Override
@@ -144,7 +137,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
             @Override
             public void close() {
-                loop.close();
+                stop.run();
             }
         }
 

@@ -33,6 +33,7 @@ import dev.synod.api.event.PublishRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
+import dev.synod.node.port.Coordinator;
 import dev.synod.service.ElectionService;
 import dev.synod.service.EventJson;
 import dev.synod.service.EventService;
@@ -53,6 +54,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +69,18 @@ import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends requests to an {@link EmbeddedCluster}, without HTTP. */
+/** Sends requests to the engine in this process, without HTTP: to an {@link EmbeddedCluster}, or to any other. */
 public final class EmbeddedSynodClient implements SynodClient {
 
+    /** How long requests are repeated. {@code RestSynodClient} has the same times, and says why. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration OF_CURSOR = Duration.ofMillis(500);
+    private static final Duration OF_BATCH = Duration.ofMillis(100);
+
     private final ClusterConnection connection;
+    private final Repetition repetition;
+    private final List<Consumer<FirstPositions>> positions = new CopyOnWriteArrayList<>();
     private final SessionService sessions;
     private final NameService names;
     private final LockService locks;
@@ -75,8 +88,9 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final RunService runs;
     private final EventService events;
 
-    EmbeddedSynodClient(ClusterConnection connection) {
+    EmbeddedSynodClient(ClusterConnection connection, Repetition repetition) {
         this.connection = connection;
+        this.repetition = repetition;
         var node = new NodeClient(connection.node());
         sessions = new SessionService(node);
         names = new NameService(node);
@@ -86,10 +100,20 @@ public final class EmbeddedSynodClient implements SynodClient {
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
     }
 
-    /** An embedded cluster is never restored, so one call is enough. */
+    /**
+     * Connects to a coordinator that runs by itself. Repeats requests that fail or lose their answers.
+     *
+     * @param hasEnded whether the coordinator answers no more requests
+     */
+    public static EmbeddedSynodClient over(Coordinator coordinator, BooleanSupplier hasEnded) {
+        var drive = new EmbeddedCluster.Drive.Running(coordinator, () -> {});
+        return new EmbeddedSynodClient(
+                new ClusterConnection(drive, new CompletableFuture<>(), new AtomicInteger()), new Repetition(hasEnded));
+    }
+
     @Override
     public void onFirstPositions(Consumer<FirstPositions> listener) {
-        listener.accept(connection.node().firstPositions());
+        positions.add(listener);
     }
 
     /** Cuts the connection. Waiting requests lose their answers, and new ones fail. */
@@ -103,6 +127,29 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     private <T> T call(Function<RequestContext, Result<T>> request) {
+        return call(PATIENCE, request);
+    }
+
+    private <T> T call(Duration patience, Function<RequestContext, Result<T>> request) {
+        return repetition.settle(patience, Duration.ZERO, left -> once(request));
+    }
+
+    /** For a request that waits. If it is repeated, it is {@code shortened} to the rest of its wait. */
+    private <R, T> T waiting(R request, Optional<String> wait, Function<Duration, R> shortened, Function<R, T> send) {
+        var whole = parsed(wait);
+        return repetition.settle(
+                PATIENCE, whole, left -> send.apply(left.equals(whole) ? request : shortened.apply(left)));
+    }
+
+    private static Duration parsed(Optional<String> wait) {
+        try {
+            return wait.map(DurationText::parse).orElse(Duration.ZERO);
+        } catch (IllegalArgumentException invalid) {
+            return Duration.ZERO; // the service refuses the request, and says why
+        }
+    }
+
+    private <T> T once(Function<RequestContext, Result<T>> request) {
         return CausalContextHolder.telling(() -> {
             var waiter = connection.request();
             Result<T> result;
@@ -117,6 +164,8 @@ public final class EmbeddedSynodClient implements SynodClient {
             }
             return switch (result) {
                 case Result.Ok<T> ok -> {
+                    var firsts = connection.node().firstPositions();
+                    positions.forEach(listener -> listener.accept(firsts));
                     CausalContextHolder.answered(ok.known());
                     yield ok.body();
                 }
@@ -130,8 +179,17 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     /** As {@link #call}, for a request that changes nothing: if its answer is lost, nothing has happened. */
     private <T> T read(Function<RequestContext, Result<T>> request) {
+        return read(PATIENCE, request);
+    }
+
+    /** A read that waits is not repeated: its caller asks again. */
+    private <T> T poll(Duration wait, Function<RequestContext, Result<T>> request) {
+        return read(wait.isZero() ? PATIENCE : Duration.ZERO, request);
+    }
+
+    private <T> T read(Duration patience, Function<RequestContext, Result<T>> request) {
         try {
-            return call(request);
+            return call(patience, request);
         } catch (SynodException.UnknownOutcome lost) {
             throw new SynodException.Unavailable(String.valueOf(lost.getMessage()), lost);
         }
@@ -150,12 +208,12 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Session open(OpenSessionRequest request, String idempotencyKey) {
-        return call(context -> sessions.open(request, Optional.of(idempotencyKey), context));
+        return once(context -> sessions.open(request, Optional.of(idempotencyKey), context));
     }
 
     @Override
     public Session keepAlive(String session) {
-        return call(context -> sessions.keepAlive(session, context).await());
+        return once(context -> sessions.keepAlive(session, context).await());
     }
 
     @Override
@@ -172,7 +230,11 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        return call(context -> locks.acquire(lock, hold, request, context).await());
+        return waiting(
+                request,
+                request.waitAtMost(),
+                request::withWait,
+                asked -> once(context -> locks.acquire(lock, hold, asked, context).await()));
     }
 
     @Override
@@ -188,7 +250,11 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public MultiHold acquireAll(String hold, MultiHoldRequest request) {
-        return call(context -> locks.acquireAll(hold, request, context).await());
+        return waiting(
+                request,
+                request.waitAtMost(),
+                request::withWait,
+                asked -> once(context -> locks.acquireAll(hold, asked, context).await()));
     }
 
     @Override
@@ -229,7 +295,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Election election(String election, long position, Duration wait) {
-        return read(context -> elections.election(
+        return poll(wait, context -> elections.election(
                 election, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
     }
 
@@ -248,7 +314,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
-        return read(context -> runs.repeatable(
+        return poll(wait, context -> runs.repeatable(
                 job, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
     }
 
@@ -294,7 +360,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public BatchReceipt publishBatch(String topic, BatchRequest batch) {
-        return call(context -> events.publishBatch(topic, batch, context).await());
+        return call(OF_BATCH, context -> events.publishBatch(topic, batch, context).await());
     }
 
     @Override
@@ -303,7 +369,7 @@ public final class EmbeddedSynodClient implements SynodClient {
                 Optional.of(String.valueOf(after)),
                 Optional.of(String.valueOf(limit)),
                 Optional.of(DurationText.format(wait)));
-        return events.mapper().events(read(context -> events.read(topic, wanted, context)).events());
+        return events.mapper().events(poll(wait, context -> events.read(topic, wanted, context)).events());
     }
 
     @Override
@@ -329,7 +395,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     @Override
     public Cursor putCursor(String topic, String consumer, CursorRequest body, boolean rewind) {
         var back = Optional.of(String.valueOf(rewind));
-        return call(context -> events.putCursor(new CursorName(topic, consumer), body, back, context));
+        return call(OF_CURSOR, context -> events.putCursor(new CursorName(topic, consumer), body, back, context));
     }
 
     /** Deletes a cursor, as an operator does. */

@@ -19,15 +19,18 @@ final class EmbeddedEngine {
 
     private EmbeddedEngine() {}
 
-    /** Such platforms run several instances, at least during a deployment. Tests may run there too, as in a CI. */
-    static void refuseOnCloudPlatform(Environment environment, ClassLoader loader) {
+    /**
+     * Such platforms run several instances, at least during a deployment. Tests may run there too, as in a CI.
+     *
+     * @param cause why no other instance shares this one's state
+     */
+    static void refuseOnCloudPlatform(Environment environment, ClassLoader loader, String cause, String remedy) {
         var platform = CloudPlatform.getActive(environment);
         if (platform != null && platform != CloudPlatform.NONE && !ClassUtils.isPresent(TEST_KIT, loader)) {
             throw new InvalidSettingException(
-                    "synod.client.mode is embedded on the cloud platform " + platform + ", where each instance would"
+                    cause + " on the cloud platform " + platform + ", where each instance would"
                             + " have a cluster of its own, and lead, lock and run jobs beside the others",
-                    "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode. If two instances"
-                            + " never run at once, not even during a deployment, set"
+                    remedy + " If two instances never run at once, not even during a deployment, set"
                             + " synod.client.instances=one.");
         }
     }

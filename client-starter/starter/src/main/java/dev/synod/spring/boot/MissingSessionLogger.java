@@ -4,9 +4,7 @@ import dev.synod.client.Backoff;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodSession.State;
 import dev.synod.client.Timers;
-import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -17,21 +15,23 @@ final class MissingSessionLogger {
 
     private static final Logger LOG = LoggerFactory.getLogger(MissingSessionLogger.class);
     /** Only for a process that never had a session: later, somebody has started a server. */
-    private static final String REMEDY =
+    static final String START_A_SERVER =
             ". If no server runs, start one with './synod server', or set synod.client.endpoints";
 
     private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
     private final SessionKeeper session;
     private final Timers timers;
-    private final Supplier<List<URI>> endpoints;
+    private final Supplier<?> asked;
+    private final String remedy;
     private Optional<Timers.Timer> next = Optional.empty();
     private long begun;
 
-    MissingSessionLogger(SessionKeeper session, Timers timers, Supplier<List<URI>> endpoints) {
+    MissingSessionLogger(SessionKeeper session, Timers timers, Supplier<?> asked, String remedy) {
         this.session = session;
         this.timers = timers;
-        this.endpoints = endpoints;
+        this.asked = asked;
+        this.remedy = remedy;
         session.onChange(this::changed);
     }
 
@@ -58,9 +58,9 @@ final class MissingSessionLogger {
             LOG.info(
                     "no session with Synod for {} s, still trying {}: {}{}",
                     Duration.ofNanos(timers.nanos() - begun).toSeconds(),
-                    endpoints.get(),
+                    asked.get(),
                     session.lastFailure(),
-                    state == State.CONNECTING ? REMEDY : "");
+                    state == State.CONNECTING ? remedy : "");
             schedule(line + 1);
         }
     }

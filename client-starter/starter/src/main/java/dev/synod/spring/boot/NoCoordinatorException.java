@@ -27,7 +27,7 @@ final class NoCoordinatorException extends IllegalStateException {
         asked = endpoints.stream().map(URI::toString).collect(Collectors.joining(", "));
     }
 
-    /** The addresses of the coordinators. */
+    /** The addresses of the coordinators; empty if a database takes their place. */
     String asked() {
         return asked;
     }

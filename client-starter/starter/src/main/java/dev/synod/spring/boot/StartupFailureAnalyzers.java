@@ -24,11 +24,13 @@ final class StartupFailureAnalyzers {
 
         @Override
         protected FailureAnalysis analyze(Throwable root, NoCoordinatorException cause) {
+            var remedy = cause.asked().isEmpty()
+                    ? "Start the database, which is this application's coordinator."
+                    : "Start a coordinator at " + cause.asked() + ", or set synod.client.endpoints to its address.";
             return new FailureAnalysis(
                     cause.getMessage() + ".",
-                    "Start a coordinator at " + cause.asked() + ", or set synod.client.endpoints to its address. With"
-                            + " synod.client.start=wait or lazy, the application starts without a coordinator, but has"
-                            + " no leads and locks until one answers.",
+                    remedy + " With synod.client.start=wait or lazy, the application starts without a coordinator, but"
+                            + " has no leads and locks until one answers.",
                     cause);
         }
     }

@@ -30,6 +30,7 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -71,13 +72,35 @@ class SynodClientConfiguration {
     @Bean
     @ConditionalOnMissingBean
     SynodClient synodClient(SynodProperties settings, Environment environment, DefaultListableBeanFactory beans) {
-        if (settings.mode() == Mode.EMBEDDED) {
-            var loader = Objects.requireNonNullElse(beans.getBeanClassLoader(), EmbeddedEngine.class.getClassLoader());
+        var loader = Objects.requireNonNullElse(beans.getBeanClassLoader(), EmbeddedEngine.class.getClassLoader());
+        BiConsumer<String, String> unshared = (cause, remedy) -> {
             if (settings.instances() == SynodProperties.Instances.SEVERAL) {
-                EmbeddedEngine.refuseOnCloudPlatform(environment, loader);
+                EmbeddedEngine.refuseOnCloudPlatform(environment, loader, cause, remedy);
             }
+        };
+        if (settings.mode() == Mode.EMBEDDED) {
+            unshared.accept(
+                    "synod.client.mode is embedded",
+                    "Run a Synod cluster, set synod.client.endpoints, and remove synod.client.mode.");
             return EmbeddedEngine.connect(loader, beans);
         }
+        if (settings.mode() == Mode.DATABASE) {
+            var database = beans.getBeanProvider(DatabaseMode.class).getIfAvailable(() -> {
+                throw new InvalidSettingException(
+                        "synod.client.mode is database, but the starter for that is missing",
+                        "Add the dependency dev.synod:synod-spring-boot-starter-database, which needs Java 21.");
+            });
+            if (database.isInProcess()) {
+                unshared.accept(
+                        "Synod's database is an H2 inside this process",
+                        "Set spring.datasource.url to a database that all instances share.");
+            }
+            return database.connect(() -> overRest(settings, beans));
+        }
+        return overRest(settings, beans);
+    }
+
+    private static SynodClient overRest(SynodProperties settings, BeanFactory beans) {
         var access = CredentialSettings.of(settings, () -> beans.getBean(SslBundles.class));
         // Looked up at the first request: a tracer needs beans that are created later.
         var trace = SingletonSupplier.of(
@@ -116,6 +139,7 @@ class SynodClientConfiguration {
         if (timers instanceof MachineTimers own) {
             own.closeBy(keeper::afterWork);
         }
+        context.getBeanProvider(DatabaseMode.class).ifAvailable(database -> database.serve(keeper));
         return keeper;
     }
 
@@ -127,7 +151,11 @@ class SynodClientConfiguration {
             SessionKeeper keeper,
             ConfigurableApplicationContext context) {
         Supplier<List<URI>> endpoints = () -> context.getBean(SynodConnectionDetails.class).endpoints();
-        var absence = new MissingSessionLogger(keeper, context.getBean(Timers.class), endpoints);
+        boolean isInDatabase = settings.mode() == Mode.DATABASE;
+        var timers = context.getBean(Timers.class);
+        var absence = isInDatabase
+                ? new MissingSessionLogger(keeper, timers, () -> "the database", "")
+                : new MissingSessionLogger(keeper, timers, endpoints, MissingSessionLogger.START_A_SERVER);
         boolean isOfParent = !context.getBeansOfType(SessionKeeper.class, false, false).containsValue(keeper);
         return new SessionLifecycle(advice, settings.drainTimeout(), context, new SessionLifecycle.Opening() {
             @Override
@@ -137,7 +165,10 @@ class SynodClientConfiguration {
                     keeper.start();
                 } catch (SynodException.Unavailable none) {
                     throw new NoCoordinatorException(
-                            endpoints.get(), settings.startTimeout(), keeper.lastFailure(), none);
+                            isInDatabase ? List.of() : endpoints.get(),
+                            settings.startTimeout(),
+                            keeper.lastFailure(),
+                            none);
                 }
             }
 

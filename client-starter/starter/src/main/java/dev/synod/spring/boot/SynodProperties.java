@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ import org.springframework.core.env.Environment;
 /**
  * Settings of the Synod client.
  *
- * @param mode Where the cluster runs.
+ * @param mode Where the cluster runs. If not set: database with synod-spring-boot-starter-database, otherwise sidecar.
  * @param endpoints Nodes of one cluster, as URLs or as host:port, which means https if there is an ssl-bundle.
  *     Requests go to the first. If one does not answer, they go to the next, and stay there.
  * @param process Name of this instance in sessions. If not set: spring.application.name, the host name
@@ -40,11 +41,12 @@ import org.springframework.core.env.Environment;
  *     while no instance runs without it. Other locks, topics and listeners keep their names.
  * @param sharedNames Jobs, elections and ShedLock names that other applications may use too; * stands for any text.
  *     Otherwise the application that comes second is refused.
- * @param instances How many instances of this application may run at once. Only embedded mode looks at it.
+ * @param instances How many instances of this application may run at once. It matters only in embedded mode, and with
+ *     an H2 database inside the process.
  */
 @ConfigurationProperties("synod.client")
 public record SynodProperties(
-        @DefaultValue("sidecar") Mode mode,
+        Mode mode,
         @DefaultValue("http://localhost:7171") List<String> endpoints,
         @Nullable String process,
         @DefaultValue("10s") Duration ttl,
@@ -77,6 +79,7 @@ public record SynodProperties(
     private static final Duration LONGEST = Duration.ofHours(24);
 
     public SynodProperties {
+        mode = Objects.requireNonNullElseGet(mode, () -> DatabaseStarter.isPresent() ? Mode.DATABASE : Mode.SIDECAR);
         if (ttl.compareTo(SHORTEST) < 0 || ttl.compareTo(LONGEST) > 0) {
             throw new InvalidSettingException(
                     "synod.client.ttl is " + ttl + ", but must be between 1s and 24h",
@@ -194,6 +197,8 @@ public record SynodProperties(
     public enum Mode {
         /** Outside the application: the nodes at the addresses in synod.client.endpoints. */
         SIDECAR,
+        /** In the application's database, which orders the commands of all instances. There is no server. */
+        DATABASE,
         /** In the application's own JVM, as a cluster of one node in memory: for development and tests. */
         EMBEDDED,
         /** Nowhere: annotated methods run as if they had no annotation. */

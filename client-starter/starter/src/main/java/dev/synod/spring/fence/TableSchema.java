@@ -61,6 +61,11 @@ public final class TableSchema {
         }
     }
 
+    /** As it is written in SQL; empty for {@link #DEFAULT}. */
+    public Optional<String> name() {
+        return Optional.ofNullable(name);
+    }
+
     /** The table's name in SQL. */
     public String qualify(String table) {
         return name == null ? table : name + "." + table;

@@ -43,6 +43,7 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             "fence.filter", boolean.class,
             "fence.initialize", String.class,
             "cursor.initialize", String.class,
+            "database.initialize", String.class,
             "outbox.enabled", boolean.class,
             "outbox.initialize", String.class,
             "outbox.wait-at-most", Duration.class,

@@ -1,0 +1,23 @@
+package dev.synod.spring.boot;
+
+import dev.synod.client.SessionKeeper;
+import dev.synod.client.SynodClient;
+import java.util.function.Supplier;
+
+/** What synod-spring-boot-starter-database gives the starter, which does not depend on it. Not for applications. */
+public interface DatabaseMode {
+
+    /** Whether the database runs inside this process, so that an instance on another machine has another one. */
+    boolean isInProcess();
+
+    /**
+     * Joins the log in the database.
+     *
+     * @param cluster makes the client for the cluster that continues a sealed log
+     * @throws InvalidSettingException if the database cannot keep the log
+     */
+    SynodClient connect(Supplier<SynodClient> cluster);
+
+    /** Names the session that must end if the database loses commits, and whose running work delays the close. */
+    void serve(SessionKeeper keeper);
+}
