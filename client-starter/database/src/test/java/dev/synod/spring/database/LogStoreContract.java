@@ -26,7 +26,6 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.jdbc.DatabaseDriver;
@@ -184,7 +183,6 @@ abstract class LogStoreContract {
     }
 
     @Test
-    @Tag("long")
     void flywayCreatesAllTablesFromTheJar() {
         var location = "classpath:dev/synod/flyway/" + DatabaseDriver.fromJdbcUrl(url).getId();
 
@@ -194,7 +192,6 @@ abstract class LogStoreContract {
     }
 
     @Test
-    @Tag("long")
     void liquibaseCreatesAllTablesFromTheJar() throws Exception {
         var liquibase = new SpringLiquibase();
         liquibase.setDataSource(new DriverManagerDataSource(url));

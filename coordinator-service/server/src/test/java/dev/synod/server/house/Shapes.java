@@ -60,6 +60,7 @@ final class Shapes extends TreeScanner<@Nullable Void, ClassTree> {
             // A directory of data is what it is; a TrustManager or an InfoContributor has its framework's name.
             if (EMPTY_WORDS.contains(word)
                     && !framework.contains(word)
+                    && !type.getSimpleName().toString().endsWith("DataSource")
                     && !type.getSimpleName().toString().startsWith("DataDirectory")) {
                 types.add(at(type, type.getSimpleName() + ": '" + word + "' does not say what it is"));
             }

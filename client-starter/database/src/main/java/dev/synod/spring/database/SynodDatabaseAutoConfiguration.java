@@ -1,0 +1,88 @@
+package dev.synod.spring.database;
+
+import dev.synod.client.SynodClient;
+import dev.synod.sharedlog.ReplicaSettings;
+import dev.synod.sharedlog.jdbc.LogDatabase;
+import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.boot.SynodProperties;
+import dev.synod.spring.fence.TableSchema;
+import java.time.Duration;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+
+/** Lets the application's database take the place of a cluster, unless {@code synod.client.mode} says otherwise. */
+@AutoConfiguration(after = SynodAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnBean(SynodProperties.class)
+@ConditionalOnProperty(name = "synod.client.mode", havingValue = "database", matchIfMissing = true)
+@ImportRuntimeHints(SynodDatabaseAutoConfiguration.Hints.class)
+public final class SynodDatabaseAutoConfiguration {
+
+    private static final long SHORTEST_TIMEOUT_MILLIS = 3_000;
+    private static final long LONGEST_TIMEOUT_MILLIS = 5_000;
+
+    /** After the application's migrations, which may create the tables, or need an empty schema. */
+    @Bean
+    @Lazy(false)
+    @DependsOnDatabaseInitialization
+    LogMember synodLogMember(
+            @SynodDataSource ObjectProvider<DataSource> marked,
+            ObjectProvider<DataSource> all,
+            SynodProperties settings,
+            ApplicationContext context) {
+        var environment = context.getEnvironment();
+        var primary = Optional.ofNullable(all.getIfUnique());
+        var chosen = Optional.ofNullable(marked.getIfUnique());
+        var source = chosen.or(() -> primary).orElseThrow(() -> new InvalidSettingException(
+                "synod.client.mode is database, but the application has no DataSource, or several and no primary one",
+                "Set spring.datasource.url, or mark one DataSource with @SynodDataSource."));
+        var connector = OwnConnections.like(source)
+                .or(() -> chosen.map(own -> own::getConnection))
+                .orElseThrow(() -> new InvalidSettingException(
+                        "Synod needs connections beside the application's pool, and cannot tell how a "
+                                + source.getClass().getName() + " connects",
+                        "Define a DataSource for Synod alone, with @SynodDataSource and @Bean(defaultCandidate ="
+                                + " false). It needs three connections."));
+        // A renewal that gets no answer must leave time for another, over a new connection.
+        var timeout = Math.clamp(settings.ttl().toMillis() / 3, SHORTEST_TIMEOUT_MILLIS, LONGEST_TIMEOUT_MILLIS);
+        var schema = TableSchema.of("synod_log", source, environment).name();
+        var log = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
+        var kind = DatabaseKind.of(source);
+        new SynodTables(log, primary, environment, context).createAsAllowed(kind);
+        var loop = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
+        return new LogMember(log, kind, loop, Binder.get(environment));
+    }
+
+    /** What a native image needs by name. */
+    static final class Hints implements RuntimeHintsRegistrar {
+
+        @Override
+        public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+            hints.resources()
+                    .registerPattern("dev/synod/sharedlog/jdbc/schema-*.sql")
+                    .registerPattern("dev/synod/liquibase/changelog.xml")
+                    .registerPattern("dev/synod/flyway/*/*.sql");
+            hints.proxies().registerJdkProxy(SynodClient.class);
+            hints.reflection()
+                    .registerType(SynodClient.class, MemberCategory.INVOKE_PUBLIC_METHODS)
+                    .registerTypeIfPresent(loader, "org.postgresql.PGConnection", MemberCategory.INVOKE_PUBLIC_METHODS);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.synod.spring.database;
+
+import dev.synod.sharedlog.LogStoreException;
+import dev.synod.sharedlog.jdbc.JdbcLogStore;
+import dev.synod.sharedlog.jdbc.LogDatabase;
+import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
+import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.fence.TableInitializer;
+import dev.synod.spring.fence.TableSchema;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.init.ScriptException;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Creates all of Synod's tables, so that each annotation works without a setting. By default it does so only while the
+ * log is missing: later starts need no right to create anything. It leaves the schema to a tool for migrations.
+ *
+ * @param application the database for the tables of fencing, cursors and the outbox
+ */
+record SynodTables(LogDatabase log, Optional<DataSource> application, Environment settings, ListableBeanFactory beans) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SynodTables.class);
+
+    private static final List<String> MIGRATORS =
+            List.of("org.flywaydb.core.Flyway", "liquibase.integration.spring.SpringLiquibase");
+
+    /** For each folder of scripts, the table by which its feature finds its schema. */
+    private static final Map<String, String> OF_FEATURES =
+            Map.of("fence", "synod_fence", "listener", "synod_cursor", "outbox", "synod_outbox");
+
+    /** Does nothing if the database does not answer: each request then says what is missing. */
+    void createAsAllowed(DatabaseKind kind) {
+        var mode = setting("database").or(() -> setting("fence"));
+        boolean isAllowed = mode.isEmpty()
+                ? kind.isInProcess() || !hasMigrations()
+                : switch (mode.get()) {
+                    case ALWAYS -> true;
+                    case EMBEDDED -> kind.isInProcess();
+                    case NEVER -> false;
+                };
+        try (var store = new JdbcLogStore(log)) {
+            if (isAllowed && isDue(store, mode.isPresent())) {
+                create(store);
+            }
+        }
+    }
+
+    private Optional<DatabaseInitializationMode> setting(String feature) {
+        var name = "synod.client." + feature + ".initialize";
+        return Optional.ofNullable(Binder.get(settings).bind(name, DatabaseInitializationMode.class).orElse(null));
+    }
+
+    private boolean hasMigrations() {
+        var loader = SynodTables.class.getClassLoader();
+        return MIGRATORS.stream()
+                .filter(name -> ClassUtils.isPresent(name, loader))
+                .map(name -> ClassUtils.resolveClassName(name, loader))
+                .anyMatch(type -> beans.getBeanNamesForType(type, true, false).length > 0);
+    }
+
+    private static boolean isDue(JdbcLogStore store, boolean isAskedFor) {
+        try {
+            store.check();
+            return isAskedFor;
+        } catch (UnusableDatabaseException unusable) {
+            return unusable.lacksTable();
+        } catch (LogStoreException away) {
+            LOG.debug("Synod's tables are not checked: {}", away.getMessage());
+            return false;
+        }
+    }
+
+    /** The log comes last, so that the others exist if it does. */
+    private void create(JdbcLogStore store) {
+        try {
+            application.ifPresent(database -> OF_FEATURES.forEach((folder, table) -> create(database, folder, table)));
+            store.createTables();
+        } catch (ScriptException | LogStoreException failed) {
+            var why = String.valueOf(NestedExceptionUtils.getMostSpecificCause(failed).getMessage());
+            throw new InvalidSettingException(
+                    "Synod cannot create its tables (" + why.lines().findFirst().orElse("") + ")",
+                    "Grant the right to create tables for one start, or run the script for your database from"
+                            + " dev/synod/flyway in synod-spring-boot-starter-database.");
+        }
+        LOG.info("Synod's tables are in the database: synod_log and others whose names begin with synod_");
+    }
+
+    private void create(DataSource database, String folder, String table) {
+        var own = setting(folder.equals("listener") ? "cursor" : folder);
+        if (!own.equals(Optional.of(DatabaseInitializationMode.NEVER))) {
+            var schema = TableSchema.of(table, database, settings);
+            new TableInitializer(database, schema, DatabaseInitializationMode.ALWAYS, folder).initializeDatabase();
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.synod.spring.database;
+
+import static dev.synod.spring.database.Databases.number;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.client.SynodClient;
+import dev.synod.client.SynodSession;
+import dev.synod.client.rest.RestSynodClient;
+import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.database.Branch.Teller;
+import dev.synod.spring.fence.Postgres;
+import dev.synod.testreport.Ports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+import org.assertj.core.api.AbstractStringAssert;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/** What does an application meet at its start, with its database as it is? */
+@ExtendWith(OutputCaptureExtension.class)
+@Timeout(120)
+class DatabaseStartTest {
+
+    private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
+
+    private static void locks(String url, String... settings) {
+        try (var branch = Branch.start(url, List.of(), settings)) {
+            branch.locks().acquire("door", Duration.ofSeconds(30)).close();
+        }
+    }
+
+    /** The problem and the remedy, as the report of the failed start has them. */
+    private static AbstractStringAssert<?> refusal(String url, String... settings) {
+        try {
+            Branch.start(url, List.of(), settings).close();
+        } catch (RuntimeException failed) {
+            for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+                if (cause instanceof InvalidSettingException invalid) {
+                    return assertThat(invalid.getMessage() + ". " + ReflectionTestUtils.getField(invalid, "remedy"))
+                            .hasLineCount(1);
+                }
+            }
+            throw failed;
+        }
+        throw new AssertionError("it has started");
+    }
+
+    private static String schemaOf(String url) {
+        return url.substring(url.lastIndexOf('=') + 1);
+    }
+
+    @Test
+    void withoutTheRightToCreateItDemandsTheTablesAndThenEachRight() {
+        var url = Databases.postgres();
+        var user = schemaOf(url);
+        var owner = Databases.jdbc(url);
+        owner.execute("create role %1$s login; grant usage on schema %1$s to %1$s".formatted(user));
+        var limited = url.replace("user=postgres", "user=" + user);
+
+        refusal(limited).contains("cannot create its tables", "permission denied", "dev/synod/flyway");
+        locks(url);
+        owner.execute("grant select, insert, update on all tables in schema %1$s to %1$s".formatted(user));
+        refusal(limited).contains("lacks a right", "Grant it SELECT, INSERT, UPDATE and DELETE on synod_head");
+        owner.execute("grant delete on all tables in schema %1$s to %1$s".formatted(user));
+        locks(limited);
+    }
+
+    @Test
+    void anApplicationWithFlywayGetsTheTablesFromAMigration() {
+        var url = Databases.postgres();
+        var flyway = "spring.flyway.enabled=true";
+
+        refusal(url, flyway).contains("lacks Synod's tables", "add classpath:dev/synod/flyway/{vendor} to spring");
+        locks(url, flyway, "spring.flyway.locations=classpath:db/migration,classpath:dev/synod/flyway/{vendor}");
+    }
+
+    @Test
+    void aSettingDecidesWhetherTablesAreCreated() {
+        var url = Databases.postgres();
+        var never = "synod.client.fence.initialize=never";
+
+        refusal(url, never).contains("lacks Synod's tables", "synod.client.database.initialize=always");
+        locks(url, never, "synod.client.database.initialize=always");
+
+        assertThat(Databases.jdbc(url).queryForList(
+                        "select tablename from pg_tables where schemaname = current_schema", String.class))
+                .contains("synod_log", "synod_outbox")
+                .doesNotContain("synod_fence");
+    }
+
+    @Test
+    void aReadOnlyDatabaseIsRefused() {
+        refusal(Databases.postgres() + "&options=-c%20default_transaction_read_only=on")
+                .contains("standby or read-only", "Connect to the primary");
+    }
+
+    @Test
+    void theTablesAreInTheSchemaOfThePoolOrOfTheSetting() {
+        var plain = Postgres.url() + "?user=postgres";
+        for (var setting : List.of("spring.datasource.hikari.schema=", "synod.client.schema=")) {
+            var url = Databases.postgres();
+
+            locks(plain, setting + schemaOf(url));
+
+            assertThat(number(Databases.jdbc(url), "select max(n) from synod_log")).isPositive();
+        }
+    }
+
+    @Test
+    void aMarkedDataSourceHasTheLogAndThePrimaryOneTheOtherTables() {
+        var own = Databases.postgres();
+        var log = Databases.postgres();
+        Branch.books(own);
+
+        try (var branch = Branch.start(own, List.of(Teller.class, Apart.class), "log=" + log)) {
+            assertThat(branch.bean(Teller.class).credit().balance()).isOne();
+            assertThat(branch.bean(DataSource.class)).isInstanceOf(HikariDataSource.class);
+        }
+
+        assertThat(number(Databases.jdbc(log), "select max(n) from synod_log")).isPositive();
+        assertThat(number(Databases.jdbc(own), "select count(*) from synod_fence")).isOne();
+    }
+
+    static class Apart {
+
+        @Bean(defaultCandidate = false)
+        @SynodDataSource
+        DataSource synodDatabase(Environment settings) {
+            return new DriverManagerDataSource(settings.getRequiredProperty("log"));
+        }
+    }
+
+    @Test
+    void anH2InsideTheProcessIsTreatedAsEmbeddedModeIs(CapturedOutput output, @TempDir Path directory) {
+        var memory = "jdbc:h2:mem:" + Databases.name();
+
+        locks(memory);
+
+        assertThat(output).containsOnlyOnce("for development and tests").doesNotContain("ERROR");
+        refusal(memory, KUBERNETES).contains("an H2 inside this process on the cloud platform", "instances=one");
+        refusal(Databases.h2(directory), KUBERNETES).contains("a database that all instances share");
+        locks(memory, KUBERNETES, "synod.client.instances=one");
+    }
+
+    /** The dependency may have come by accident, while other instances use the cluster. */
+    @Test
+    void endpointsNeedAModeUnlessTheLogIsInUse() {
+        var url = Databases.postgres();
+        var endpoints = "synod.client.endpoints=127.0.0.1:" + Ports.free();
+
+        refusal(url, endpoints).contains("synod.client.mode=sidecar", "synod.client.mode=database");
+        try (var branch =
+                Branch.start(url, List.of(), endpoints, "synod.client.mode=sidecar", "synod.client.start=lazy")) {
+            assertThat(branch.bean(SynodClient.class)).isInstanceOf(RestSynodClient.class);
+        }
+        locks(url, endpoints, "synod.client.mode=database");
+        locks(url, endpoints);
+    }
+
+    @Test
+    void withoutItsDatabaseItStartsAsWithoutAServerAndHealthSaysWhy() {
+        var away = "jdbc:postgresql://127.0.0.1:" + Ports.free() + "/shop";
+
+        try (var branch = Branch.start(away, List.of(), "synod.client.start=lazy")) {
+            Eventually.holds("it knows why", () -> branch.bean(SynodSession.class).lastFailure().contains("refused"));
+            assertThat(branch.context().getBean("synodHealthIndicator", HealthIndicator.class).health())
+                    .asString()
+                    .contains("OUT_OF_SERVICE", "the database fails");
+        }
+        assertThatThrownBy(() -> Branch.start(
+                        away, List.of(), "synod.client.start=required", "synod.client.start-timeout=10ms"))
+                .hasStackTraceContaining("synod.client.start=required needs one");
+    }
+
+    @Test
+    void itEndsWithTheApplicationAndLeavesNoConnection() {
+        var url = Databases.postgres();
+        var name = schemaOf(url);
+
+        locks(url, "spring.datasource.hikari.data-source-properties.ApplicationName=" + name);
+
+        var open = "select count(*) from pg_stat_activity where application_name = '" + name + "'";
+        Eventually.holds("all are closed", () -> number(Databases.jdbc(url), open) == 0);
+    }
+}
