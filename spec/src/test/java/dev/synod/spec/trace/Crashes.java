@@ -60,7 +60,7 @@ final class Crashes {
                 }
             } else if (line.is("Learn") && gone.contains(line.lastSlot())) {
                 // It was chosen all the same; but this node did not vote for it, as it turned out.
-                lines.set(i, Line.of(line.text().replace("\"Learn\"", "\"CatchUp\"")));
+                lines.set(i, Line.of(line.fields().toString().replace("\"Learn\"", "\"CatchUp\"")));
             }
         }
     }
