@@ -3,6 +3,7 @@ package dev.synod.simulation.client;
 import dev.synod.node.port.AdminDecision;
 import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.Answer;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeSettings;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.FeatureLevel;
@@ -280,7 +281,8 @@ public final class Operator {
         }
         Query<AdminDecision> query = new Query<>(
                 new Question.Other(wanted.toString()), Reading.LOCAL, decision -> new Result.Unjudged());
-        Request<AdminDecision> request = new Request<>(query, node -> node.administer(wanted, PATIENCE), PATIENCE);
+        Request<AdminDecision> request =
+                new Request<>(query, node -> ((ClusterNode) node).administer(wanted, PATIENCE), PATIENCE);
         door.ask(chance.pick(up), request, this::told);
     }
 

@@ -7,24 +7,30 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.port.AdminDecision;
+import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.Answer;
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.Coordinator;
+import dev.synod.node.port.NodeStatus;
 import dev.synod.node.port.SilentSession;
 import dev.synod.node.port.Snapshot;
 import dev.synod.node.port.WatchKey;
+import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Passes everything on to an honest node; a liar changes what it likes. */
-class DoorAround implements Coordinator {
+class DoorAround implements ClusterNode {
 
-    private final Coordinator honest;
+    private final ClusterNode honest;
 
     DoorAround(Coordinator honest) {
-        this.honest = honest;
+        this.honest = (ClusterNode) honest;
     }
 
     @Override
@@ -81,12 +87,27 @@ class DoorAround implements Coordinator {
     }
 
     @Override
+    public CompletableFuture<Answer<AdminDecision>> administer(AdminRequest wanted, Duration within) {
+        return honest.administer(wanted, within);
+    }
+
+    @Override
+    public CompletableFuture<AdminDecision> found(Set<NodeId> without) {
+        return honest.found(without);
+    }
+
+    @Override
     public CompletableFuture<Snapshot> snapshot() {
         return honest.snapshot();
     }
 
     @Override
-    public Position applied() {
-        return honest.applied();
+    public NodeStatus status() {
+        return honest.status();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> handOver(Optional<NodeId> to, Duration within) {
+        return honest.handOver(to, within);
     }
 }

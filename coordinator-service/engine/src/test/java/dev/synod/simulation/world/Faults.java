@@ -1,5 +1,6 @@
 package dev.synod.simulation.world;
 
+import dev.synod.node.port.ClusterNode;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Effect.KnownChosen;
 import dev.synod.paxos.Effect.Learned;
@@ -160,7 +161,7 @@ public final class Faults implements Trouble {
             Optional<NodeId> to = chance.happens(0.5)
                     ? Optional.empty()
                     : Optional.of(chance.pick(world.present()).id()).filter(other -> !other.equals(machine.id()));
-            var unused = door.handOver(to, LEAVING);
+            var unused = ((ClusterNode) door).handOver(to, LEAVING);
             machine.wake();
         });
     }
