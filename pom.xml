@@ -112,6 +112,10 @@
     <!-- In seconds. Tests that hang fail the build. -->
     <surefire.timeout>1200</surefire.timeout>
     <failsafe.timeout>1200</failsafe.timeout>
+    <!-- The libraries for applications ask for these, the oldest that they run with. Gradle takes the highest version
+         that anything asks for, and would upgrade the application. The build still gets the parent's Spring Boot. -->
+    <oldest-boot.version>3.5.0</oldest-boot.version>
+    <oldest-httpcore5.version>5.3.4</oldest-httpcore5.version>
     <!-- The starter has an adapter for it. -->
     <shedlock.version>7.10.0</shedlock.version>
     <!-- The chart's tests. -->

@@ -27,6 +27,7 @@
       <!-- Not httpclient5: Spring Boot would make that the application's own HTTP client. -->
       <groupId>org.apache.httpcomponents.core5</groupId>
       <artifactId>httpcore5</artifactId>
+      <version>${oldest-httpcore5.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

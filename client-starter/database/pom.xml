@@ -26,6 +26,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
+      <version>${oldest-boot.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -33,6 +33,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
+      <version>${oldest-boot.version}</version>
     </dependency>
     <dependency>
       <!-- Resilience4j's annotations refer to it, and javac warns if it is absent. -->
@@ -40,11 +41,6 @@
       <artifactId>jsr305</artifactId>
       <version>3.0.2</version>
       <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <!-- Spring needs it. -->
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-observation</artifactId>
     </dependency>
     <!-- Optional libraries. A feature that needs one of them is active only if the application has it. -->
     <dependency>

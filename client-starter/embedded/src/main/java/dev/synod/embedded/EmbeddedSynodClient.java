@@ -33,6 +33,8 @@ import dev.synod.api.event.PublishRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
+import dev.synod.client.json.ApiRecords;
+import dev.synod.client.json.PlainJson;
 import dev.synod.node.port.Coordinator;
 import dev.synod.service.ElectionService;
 import dev.synod.service.EventJson;
@@ -53,6 +55,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,8 +69,6 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Sends requests to the engine in this process, without HTTP: to an {@link EmbeddedCluster}, or to any other. */
 public final class EmbeddedSynodClient implements SynodClient {
@@ -417,12 +418,6 @@ public final class EmbeddedSynodClient implements SynodClient {
     /** Converts the data of events to what a client of the REST API gets from JSON: maps, lists, texts and numbers. */
     static final class ParsedEventJson implements EventJson {
 
-        /** No table of names: publishers choose them, and names that collide there would make reads fail. */
-        private final JsonMapper mapper = JsonMapper.builder(
-                        JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
-                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .build();
-
         /** Refuses what the REST API refuses. */
         private final JsonFactory strict = JsonFactory.builder()
                 .disable(CANONICALIZE_PROPERTY_NAMES)
@@ -434,7 +429,7 @@ public final class EmbeddedSynodClient implements SynodClient {
         public byte[] write(@Nullable Object data) {
             try {
                 // As the REST client does. Jackson's own bytes are not UTF-8 if a raw value has unpaired surrogates.
-                byte[] json = mapper.writeValueAsString(data).getBytes(StandardCharsets.UTF_8);
+                byte[] json = PlainJson.write(data).getBytes(StandardCharsets.UTF_8);
                 try (var parser = strict.createParser(ObjectReadContext.empty(), json)) {
                     parser.nextToken();
                     parser.skipChildren();
@@ -447,12 +442,12 @@ public final class EmbeddedSynodClient implements SynodClient {
 
         @Override
         public @Nullable Object read(byte[] json) {
-            return mapper.readValue(json, Object.class);
+            return PlainJson.read(new String(json, StandardCharsets.UTF_8));
         }
 
         @Override
         public Object show(Object data) {
-            return mapper.convertValue(data, Object.class);
+            return Objects.requireNonNull(PlainJson.read(PlainJson.write(ApiRecords.answer(data))));
         }
     }
 }

@@ -2,22 +2,19 @@ package dev.synod.test;
 
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
-import java.lang.reflect.Constructor;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
-import org.springframework.test.context.support.TestConstructorUtils;
 
 /**
  * Provides each test with a {@link SynodControl} and an empty causal context. With an application, it is the
@@ -77,16 +74,32 @@ final class SynodExtension implements BeforeEachCallback, AfterEachCallback, Par
 
     /** Whether Spring's own extension resolves the parameter: JUnit allows only one resolver. */
     private static boolean isSprings(ParameterContext parameter, ExtensionContext test) {
-        return ParameterResolutionDelegate.isAutowirable(parameter.getParameter(), parameter.getIndex())
-                || (parameter.getDeclaringExecutable() instanceof Constructor<?> constructor
-                        && TestConstructorUtils.isAutowirableConstructor(
-                                constructor, key -> test.getConfigurationParameter(key).orElse(null)));
+        return new SpringExtension().supportsParameter(parameter, test);
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        return applications(test).orElseGet(() -> test.getStore(OURS)
-                .computeIfAbsent(SynodControl.class, type -> SynodControl.begin(), SynodControl.class));
+        return applications(test).orElseGet(() -> own(test.getStore(OURS)));
+    }
+
+    /** Not by the store's {@code computeIfAbsent}, which JUnit 5 lacks. */
+    private static SynodControl own(ExtensionContext.Store store) {
+        var own = store.get(OwnCluster.class, OwnCluster.class);
+        if (own == null) {
+            own = new OwnCluster(SynodControl.begin());
+            store.put(OwnCluster.class, own);
+        }
+        return own.control();
+    }
+
+    /** JUnit 5.12 closes only a {@code CloseableResource}. */
+    @SuppressWarnings("deprecation")
+    private record OwnCluster(SynodControl control) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+
+        @Override
+        public void close() {
+            control.close();
+        }
     }
 
     private static Optional<SynodControl> applications(ExtensionContext test) {

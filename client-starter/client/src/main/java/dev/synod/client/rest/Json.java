@@ -1,44 +1,29 @@
 package dev.synod.client.rest;
 
-import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
-
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.client.SynodException;
+import dev.synod.client.json.ApiRecords;
+import dev.synod.client.json.PlainJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the API's JSON. Absent values are left out; unknown fields of newer servers are ignored. */
 final class Json {
 
-    private static final TypeReference<LinkedHashMap<String, Object>> OBJECT = new TypeReference<>() {};
-
     /** The prefix of each problem type of Synod. */
     private static final String SYNODS = "urn:synod:error:";
 
-    /** No table of names: publishers choose them, and names that collide there would make reads fail. */
-    private final JsonMapper mapper = JsonMapper.builder(
-                    JsonFactory.builder().disable(CANONICALIZE_PROPERTY_NAMES).build())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .changeDefaultPropertyInclusion(absent -> absent.withValueInclusion(JsonInclude.Include.NON_ABSENT))
-            .build();
-
     String text(Object value) {
-        return mapper.writeValueAsString(value);
+        return PlainJson.write(ApiRecords.request(value));
     }
 
     <T> T read(HttpAnswer answer, Class<T> type) {
         try {
-            return Optional.ofNullable(mapper.readValue(answer.body(), type)).orElseThrow(() -> invalid(type));
-        } catch (JacksonException quoting) {
+            return ApiRecords.read(PlainJson.read(answer.body()), type);
+        } catch (JacksonException | IllegalArgumentException quoting) {
             throw invalid(type);
         }
     }
@@ -55,7 +40,9 @@ final class Json {
     Optional<SynodException.Refused> refusal(HttpAnswer answer) {
         var fields = new LinkedHashMap<String, Object>();
         try {
-            Optional.ofNullable(mapper.readValue(answer.body(), OBJECT)).ifPresent(fields::putAll);
+            if (PlainJson.read(answer.body()) instanceof Map<?, ?> given) {
+                given.forEach((name, value) -> fields.put((String) name, value));
+            }
         } catch (JacksonException notFromSynod) {
             return Optional.empty();
         }

@@ -15,9 +15,11 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.util.function.SingletonSupplier;
@@ -27,6 +29,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnBean({Locks.class, Timers.class, ClientExecutors.class})
 @EnableConfigurationProperties(SynodAdapterProperties.class)
+@Import(LeaderRoles.class)
 public final class SynodAdapterAutoConfiguration {
 
     @Bean
@@ -45,6 +48,30 @@ public final class SynodAdapterAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LockRegistry.class)
     static class Integration {
+
+        @Bean
+        SynodLockRegistrySupplier synodLockRegistrySupplier(ThreadLocks threads, SynodAdapterProperties settings) {
+            return new SynodLockRegistrySupplier(threads, settings.lockRegistryPrefix());
+        }
+    }
+
+    /** For Spring Integration 6. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(LockRegistry.class)
+    @ConditionalOnMissingClass(CombinedLockRegistry.TIMED_LOCK)
+    static class UntypedIntegration {
+
+        @Bean
+        @ConditionalOnMissingBean(LockRegistry.class)
+        UntypedLockRegistry synodLockRegistry(ThreadLocks threads, SynodAdapterProperties settings) {
+            return new UntypedLockRegistry(threads, settings.lockRegistryPrefix());
+        }
+    }
+
+    /** For Spring Integration 7. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(value = LockRegistry.class, name = CombinedLockRegistry.TIMED_LOCK)
+    static class TypedIntegration {
 
         @Bean
         @ConditionalOnMissingBean(LockRegistry.class)

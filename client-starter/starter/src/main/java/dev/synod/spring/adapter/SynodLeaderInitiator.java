@@ -26,8 +26,9 @@ import org.springframework.integration.support.SmartLifecycleRoleController;
 
 /**
  * Connects an election with Spring Integration: it publishes {@link OnGrantedEvent} and {@link OnRevokedEvent}, which
- * start and stop endpoints with a role. Define one bean for each role; the role is also the election's name. A
- * role that is not a valid name in Synod gets a digest, as {@link KeyNames} says.
+ * start and stop endpoints with a role. The starter defines one bean for each of {@code
+ * synod.client.bridge.leader-roles}. The role is also the election's name. A role that is not a valid name in Synod
+ * gets a digest, as {@link KeyNames} says.
  *
  * <p>The process is a candidate from the moment the application is ready until this bean stops. Granted and revoked
  * events alternate, and never overlap. If the lead is lost while endpoints are starting, the revoked event follows when

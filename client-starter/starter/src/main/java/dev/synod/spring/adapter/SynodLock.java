@@ -86,7 +86,7 @@ public class SynodLock implements Lock {
         return take(wait, Optional.of(positive(ttl)));
     }
 
-    private static Duration positive(Duration ttl) {
+    static Duration positive(Duration ttl) {
         if (ttl.isNegative() || ttl.isZero()) {
             throw new IllegalArgumentException("a lock's time to live must be more than 0, not " + ttl);
         }
@@ -171,6 +171,16 @@ public class SynodLock implements Lock {
         var hold = require().hold;
         requireValid(hold);
         hold.limit(positive(ttl));
+    }
+
+    /** Gives it the time to live as if the thread's last call to lock had named it. */
+    final void limit(Duration ttl) {
+        var mine = require();
+        if (mine.times == 1) {
+            mine.hold.limit(ttl);
+        } else {
+            mine.hold.prolong(ttl);
+        }
     }
 
     private ThreadLocks.Owned require() {

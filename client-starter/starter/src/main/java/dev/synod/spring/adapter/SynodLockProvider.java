@@ -102,6 +102,10 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
+        return keep(configuration).map(kept -> kept);
+    }
+
+    Optional<Kept> keep(LockConfiguration configuration) {
         long asked = timing.timers().nanos();
         var options = switch (lifetime) {
             case OF_ITS_TIMES -> LockOptions.keptFor(configuration.getLockAtMostFor());
@@ -127,7 +131,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
         }
     }
 
-    private SimpleLock begun(HeldLock held, LockConfiguration configuration, long asked) {
+    private Kept begun(HeldLock held, LockConfiguration configuration, long asked) {
         // If its transaction had the lock before, it has the end time of that first use.
         held.timed().ifPresent(timed -> timed.extendTo(after(asked, configuration.getLockAtMostFor())));
         var hold = new LimitedHold(held, timing);
@@ -151,7 +155,7 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
      * A lock that can be unlocked before it may be released. Unlike ShedLock's {@code AbstractSimpleLock}, it can be
      * unlocked after a failed extension. The work continues until then, and needs its stale token to be rejected.
      */
-    private final class Kept implements SimpleLock {
+    final class Kept implements SimpleLock {
 
         private final LimitedHold hold;
         private final Optional<TimedHold> timed;
@@ -202,6 +206,13 @@ public final class SynodLockProvider implements ExtensibleLockProvider, OwnedLoc
                         hold.name(),
                         hold.fencingToken());
             }
+        }
+
+        /** Unlocks it without {@code lockAtLeastFor}, since its job has not run. */
+        void unlockUnused() {
+            var atOnce = new LockConfiguration(
+                    ClockProvider.now(), configuration.getName(), configuration.getLockAtMostFor(), Duration.ZERO);
+            new Kept(hold, timed, atOnce, unlocked, begun).unlock();
         }
 
         private void prepareRelease(TimedHold end) {

@@ -3,7 +3,9 @@ package dev.synod.spring.aop;
 import dev.synod.api.setting.SettingValues;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -12,6 +14,10 @@ import org.springframework.context.expression.BeanExpressionContextAccessor;
 import org.springframework.context.expression.BeanFactoryAccessor;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.context.expression.EnvironmentAccessor;
+import org.springframework.expression.AccessException;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.PropertyAccessor;
+import org.springframework.expression.TypedValue;
 import org.springframework.expression.spel.support.MapAccessor;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 import org.springframework.expression.spel.support.StandardTypeLocator;
@@ -139,10 +145,43 @@ public final class AnnotationTexts {
         var context = new StandardEvaluationContext(new BeanExpressionContext(beans, null));
         context.addPropertyAccessor(new BeanExpressionContextAccessor());
         context.addPropertyAccessor(new BeanFactoryAccessor());
-        context.addPropertyAccessor(new MapAccessor());
+        context.addPropertyAccessor(new MapEntries());
         context.addPropertyAccessor(new EnvironmentAccessor());
         context.setBeanResolver(new BeanFactoryResolver(beans));
         context.setTypeLocator(new StandardTypeLocator(beans.getBeanClassLoader()));
         return context;
+    }
+
+    /** Reads {@code map.key}. Spring's {@code MapAccessor} is in another package in each of its versions. */
+    private static final class MapEntries implements PropertyAccessor {
+
+        @Override
+        public Class<?>[] getSpecificTargetClasses() {
+            return new Class<?>[] {Map.class};
+        }
+
+        @Override
+        public boolean canRead(EvaluationContext context, @Nullable Object target, String name) {
+            return target instanceof Map<?, ?> map && map.containsKey(name);
+        }
+
+        @Override
+        public TypedValue read(EvaluationContext context, @Nullable Object target, String name) throws AccessException {
+            if (target instanceof Map<?, ?> map && map.containsKey(name)) {
+                return new TypedValue(map.get(name));
+            }
+            throw new AccessException("the map has no key '" + name + "'");
+        }
+
+        @Override
+        public boolean canWrite(EvaluationContext context, @Nullable Object target, String name) {
+            return false;
+        }
+
+        @Override
+        public void write(EvaluationContext context, @Nullable Object target, String name, @Nullable Object value)
+                throws AccessException {
+            throw new AccessException("a name must not change a map");
+        }
     }
 }

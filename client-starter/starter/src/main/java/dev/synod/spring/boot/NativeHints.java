@@ -2,6 +2,7 @@ package dev.synod.spring.boot;
 
 import dev.synod.spring.DeadLetter;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.MemberCategory;
@@ -32,5 +33,22 @@ final class NativeHints implements RuntimeHintsRegistrar {
         hints.resources().registerPattern("dev/synod/spring/*/schema-*.sql");
         hints.reflection()
                 .registerTypeIfPresent(loader, EmbeddedEngine.CLUSTER, MemberCategory.INVOKE_PUBLIC_METHODS);
+        registerLookups(hints, loader);
+    }
+
+    /** What the starter finds by name, since it differs between Spring Boot 3.5 and 4. */
+    private static void registerLookups(RuntimeHints hints, @Nullable ClassLoader loader) {
+        Stream.of(MovedType.values()).flatMap(moved -> moved.find(loader).stream()).forEach(type -> {
+            hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS);
+            if (type.isInterface()) {
+                hints.proxies().registerJdkProxy(type);
+            }
+        });
+        for (var owner : List.of(
+                "org.springframework.kafka.config.AbstractKafkaListenerContainerFactory",
+                "org.springframework.kafka.listener.AbstractMessageListenerContainer")) {
+            hints.reflection().registerTypeIfPresent(
+                    loader, owner, type -> type.withField("recordInterceptor").withField("batchInterceptor"));
+        }
     }
 }

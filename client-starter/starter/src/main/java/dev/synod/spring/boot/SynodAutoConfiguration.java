@@ -18,12 +18,14 @@ import dev.synod.spring.event.OutboxPort;
 import dev.synod.spring.job.AbandonedRuns;
 import dev.synod.spring.job.JobRunner;
 import dev.synod.spring.jpa.EntityManagers;
+import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.EarlierReads;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -46,7 +48,8 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(
         afterName = {
             "org.springframework.boot.autoconfigure.aop.AopAutoConfiguration",
-            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration",
+            "org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration"
         })
 // Last: otherwise those that it comes after would move before others, such as Kafka's transaction manager.
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
@@ -70,13 +73,19 @@ public final class SynodAutoConfiguration {
                     beans.getBeanProvider(Locks.class)::getObject,
                     beans.getBeanProvider(Runs.class)::getObject,
                     beans.getBeanProvider(Events.class)::getObject,
-                    () -> beans.getBeanProvider(OutboxPort.class).getIfAvailable(() -> OutboxPort.NONE),
+                    SingletonSupplier.of(() -> outbox(beans)),
                     beans.getBeanProvider(SynodClient.class)::getObject,
                     SingletonSupplier.of(beans.getBeanProvider(SynodSession.class)::getObject),
                     SingletonSupplier.of(beans.getBeanProvider(Timers.class)::getObject),
                     clock(beans),
                     task -> beans.getBean(ClientExecutors.class).executor().execute(task));
             return new SynodAdvisors(ports, new AnnotationTexts(beans));
+        }
+
+        /** Asked for by the first {@code @CausalEvent}, which stops the start if nothing can write its data. */
+        private static OutboxPort outbox(BeanFactory beans) {
+            ApplicationJson.in(beans);
+            return beans.getBeanProvider(OutboxPort.class).getIfAvailable(() -> OutboxPort.NONE);
         }
 
         @Bean

@@ -20,7 +20,7 @@ public final class ContextExchangeFilter implements ExchangeFilterFunction {
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
-        if (request.headers().containsHeader(ContextHeader.NAME)) {
+        if (request.headers().getFirst(ContextHeader.NAME) != null) {
             return next.exchange(request);
         }
         return next.exchange(header.to(request.url().getHost())

@@ -20,7 +20,7 @@ public final class ContextInterceptor implements ClientHttpRequestInterceptor {
     public ClientHttpResponse intercept(HttpRequest request, byte[] body, ClientHttpRequestExecution execution)
             throws IOException {
         var host = request.getURI().getHost();
-        if (!request.getHeaders().containsHeader(ContextHeader.NAME)) {
+        if (request.getHeaders().getFirst(ContextHeader.NAME) == null) {
             header.to(host).ifPresent(known -> request.getHeaders().set(ContextHeader.NAME, known));
         }
         var answer = execution.execute(request, body);

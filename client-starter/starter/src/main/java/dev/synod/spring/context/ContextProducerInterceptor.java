@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the sending thread's causal context to Kafka records. If a record is forwarded with its old headers, their
@@ -50,6 +52,10 @@ public final class ContextProducerInterceptor implements ProducerInterceptor<Obj
                 ? CausalContext.EMPTY
                 : header.read(new String(said.value(), StandardCharsets.UTF_8));
     }
+
+    /** Abstract in Kafka 3. */
+    @Override
+    public void onAcknowledgement(@Nullable RecordMetadata metadata, @Nullable Exception failure) {}
 
     @Override
     public void close() {}

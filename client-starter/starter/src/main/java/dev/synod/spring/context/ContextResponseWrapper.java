@@ -54,7 +54,8 @@ final class ContextResponseWrapper extends HttpServletResponseWrapper {
 
     @Override
     public void sendRedirect(String location) throws IOException {
-        sendRedirect(location, SC_FOUND, true);
+        tell();
+        super.sendRedirect(location); // the only one before Servlet 6.1
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
@@ -93,14 +94,20 @@ final class KafkaFactoryCustomizer extends PhasedLifecycle implements BeanPostPr
     }
 
     private <K, V> void hear(AbstractKafkaListenerContainerFactory<?, K, V> listeners) {
-        listeners.setRecordInterceptor(beforeRecords(listeners.getRecordInterceptor()));
-        listeners.setBatchInterceptor(beforeBatches(listeners.getBatchInterceptor()));
+        listeners.setRecordInterceptor(beforeRecords(field(listeners, "recordInterceptor")));
+        listeners.setBatchInterceptor(beforeBatches(field(listeners, "batchInterceptor")));
     }
 
     /** A composite does not tell what it contains, so ours may be in it twice. The second sets the same context. */
     private <K, V> void hear(AbstractMessageListenerContainer<K, V> container) {
-        container.setRecordInterceptor(beforeRecords(container.getRecordInterceptor()));
-        container.setBatchInterceptor(beforeBatches(container.getBatchInterceptor()));
+        container.setRecordInterceptor(beforeRecords(field(container, "recordInterceptor")));
+        container.setBatchInterceptor(beforeBatches(field(container, "batchInterceptor")));
+    }
+
+    /** Spring Kafka 3.3 has no public getters for its interceptors. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <T> @Nullable T field(Object owner, String name) {
+        return (T) new DirectFieldAccessor(owner).getPropertyValue(name);
     }
 
     /** Ours runs before the application's interceptors, so that they have the record's context. */

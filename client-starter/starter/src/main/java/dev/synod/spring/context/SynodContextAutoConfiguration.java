@@ -1,6 +1,9 @@
 package dev.synod.spring.context;
 
 import dev.synod.client.Events;
+import dev.synod.spring.boot.ConditionalOnMovedType;
+import dev.synod.spring.boot.MovedInterface;
+import dev.synod.spring.boot.MovedType;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import jakarta.servlet.Filter;
 import java.util.Optional;
@@ -13,9 +16,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.restclient.RestClientCustomizer;
-import org.springframework.boot.restclient.RestTemplateCustomizer;
-import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
@@ -23,6 +23,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** Configures how applications send each other their causal context. */
@@ -41,17 +42,24 @@ public final class SynodContextAutoConfiguration {
 
     /** For requests of a RestClient or a RestTemplate. */
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass({RestClient.class, RestClientCustomizer.class})
+    @ConditionalOnClass(RestClient.class)
+    @ConditionalOnMovedType(MovedType.REST_CLIENT_CUSTOMIZER)
     static class OfRestClient {
 
         @Bean
-        RestClientCustomizer synodRestClientCustomizer(ContextHeader header) {
-            return client -> interceptor(header).ifPresent(client::requestInterceptor);
+        static MovedInterface<?> synodRestClientCustomizer(ObjectProvider<ContextHeader> header) {
+            return MovedInterface.accepting(
+                    MovedType.REST_CLIENT_CUSTOMIZER,
+                    RestClient.Builder.class,
+                    client -> interceptor(header.getObject()).ifPresent(client::requestInterceptor));
         }
 
         @Bean
-        RestTemplateCustomizer synodRestTemplateCustomizer(ContextHeader header) {
-            return client -> interceptor(header).ifPresent(client.getInterceptors()::add);
+        static MovedInterface<?> synodRestTemplateCustomizer(ObjectProvider<ContextHeader> header) {
+            return MovedInterface.accepting(
+                    MovedType.REST_TEMPLATE_CUSTOMIZER,
+                    RestTemplate.class,
+                    client -> interceptor(header.getObject()).ifPresent(client.getInterceptors()::add));
         }
 
         /** Only if it is needed: with an interceptor, Spring keeps the whole body of each request in memory. */
@@ -90,12 +98,16 @@ public final class SynodContextAutoConfiguration {
 
     /** For requests of a WebClient. */
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass({WebClient.class, WebClientCustomizer.class})
+    @ConditionalOnClass(WebClient.class)
+    @ConditionalOnMovedType(MovedType.WEB_CLIENT_CUSTOMIZER)
     static class OfWebClient {
 
         @Bean
-        WebClientCustomizer synodWebClientCustomizer(ContextHeader header) {
-            return client -> client.filter(new ContextExchangeFilter(header));
+        static MovedInterface<?> synodWebClientCustomizer(ObjectProvider<ContextHeader> header) {
+            return MovedInterface.accepting(
+                    MovedType.WEB_CLIENT_CUSTOMIZER,
+                    WebClient.Builder.class,
+                    client -> client.filter(new ContextExchangeFilter(header.getObject())));
         }
     }
 }

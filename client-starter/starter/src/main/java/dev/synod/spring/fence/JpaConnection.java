@@ -8,9 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.hibernate.Session;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * The connection that a thread's entity manager keeps between transactions, as in a web request with
@@ -18,6 +20,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * them. Loaded only if Spring's JPA is on the class path.
  */
 final class JpaConnection {
+
+    /** Other providers give their connection back after each transaction. */
+    private static final boolean HAS_HIBERNATE =
+            ClassUtils.isPresent("org.hibernate.Session", JpaConnection.class.getClassLoader());
 
     private JpaConnection() {}
 
@@ -31,7 +37,7 @@ final class JpaConnection {
     /** Lends the connection to this database, also if its entity manager has been suspended in between. */
     static Lender lender(Predicate<DataSource> isDatabase) {
         var idle = entityManagers(isDatabase).filter(JpaConnection::isIdle).findFirst();
-        return work -> idle.isPresent() && lend(idle.get(), work);
+        return work -> HAS_HIBERNATE && idle.isPresent() && lend(idle.get(), work);
     }
 
     /** Not {@code isJoinedToTransaction}: Spring's proxy in a web request denies that also during a transaction. */
@@ -45,21 +51,22 @@ final class JpaConnection {
 
     private static boolean lend(EntityManager entities, Consumer<Connection> work) {
         // The provider would wrap an exception of the work, and the caller must see a stale token as such.
-        var outcome = entities.<Object, Object>callWithConnection(lent -> {
-            if (!(lent instanceof Connection connection) || connection.isReadOnly()) {
-                return false;
-            }
-            try {
-                work.accept(connection);
-                return true;
-            } catch (RuntimeException failed) {
-                return failed;
-            }
-        });
+        Object outcome = entities.getDelegate() instanceof Session session
+                ? session.doReturningWork(connection -> connection.isReadOnly() ? false : attempt(work, connection))
+                : false;
         if (outcome instanceof RuntimeException failed) {
             throw failed;
         }
         return outcome.equals(true);
+    }
+
+    private static Object attempt(Consumer<Connection> work, Connection connection) {
+        try {
+            work.accept(connection);
+            return true;
+        } catch (RuntimeException failed) {
+            return failed;
+        }
     }
 
     /** Marks the thread's JPA transaction in this database, if there is one. */

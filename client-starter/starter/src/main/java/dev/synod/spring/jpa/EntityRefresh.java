@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hibernate.BatchSize;
 import org.hibernate.CacheMode;
 import org.hibernate.FlushMode;
 import org.hibernate.Session;
@@ -16,6 +15,7 @@ import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.exception.SQLGrammarException;
+import org.hibernate.internal.FilterImpl;
 
 /**
  * Gives the entities of a session the state that the database has. A second session on the same connection reads them
@@ -73,10 +73,10 @@ final class EntityRefresh {
             if (second.getEnabledFilter(name) == null) {
                 var same = second.enableFilter(name);
                 for (var parameter : first.getFactory().getFilterDefinition(name).getParameterNames()) {
-                    var value = filter.getParameterValue(parameter);
+                    var value = ((FilterImpl) filter).getParameter(parameter);
                     if (value instanceof Collection<?> values) {
                         same.setParameterList(parameter, values);
-                    } else {
+                    } else if (value != null) { // otherwise it has a resolver
                         same.setParameter(parameter, value);
                     }
                 }
@@ -107,6 +107,7 @@ final class EntityRefresh {
     }
 
     /** Loads the entities of another session, with one query for each type that an earlier one has not joined. */
+    @SuppressWarnings("removal") // Hibernate 6 has no findMultiple
     private static void loadMissing(List<Map.Entry<Object, EntityEntry>> entities, SessionImplementor into) {
         var byType = new LinkedHashMap<Class<?>, List<EntityEntry>>();
         for (var one : entities) {
@@ -119,7 +120,10 @@ final class EntityRefresh {
                     .map(EntityEntry::getId)
                     .toList();
             if (!ids.isEmpty()) {
-                into.findMultiple(type, ids, new BatchSize(Math.min(ids.size(), MOST)));
+                into.byMultipleIds(type)
+                        .with(into.getCacheMode())
+                        .withBatchSize(Math.min(ids.size(), MOST))
+                        .multiLoad(ids);
             }
         });
     }

@@ -155,7 +155,7 @@ final class LoadedEntity {
                     .setEntity(entity)
                     .setId(entry.getId())
                     .setPersister(persister);
-            persister.getFactory().getEventListenerRegistry().getEventListenerGroup(EventType.POST_LOAD)
+            persister.getFactory().getEventEngine().getListenerRegistry().getEventListenerGroup(EventType.POST_LOAD)
                     .fireEventOnEachListener(event, PostLoadEventListener::onPostLoad);
         }
     }

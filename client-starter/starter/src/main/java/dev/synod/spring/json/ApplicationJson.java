@@ -41,6 +41,8 @@ public interface ApplicationJson {
     /**
      * The application's bean of this type, or else its mapper. Of two mappers it takes the one that Spring Boot takes
      * for HTTP. Without any, it takes Jackson 3 with its defaults.
+     *
+     * @throws IllegalStateException if there is none, and Jackson 3 does not run in this application
      */
     static ApplicationJson in(BeanFactory beans) {
         return beans.getBeanProvider(ApplicationJson.class).getIfAvailable(() -> {
@@ -52,7 +54,7 @@ public interface ApplicationJson {
                     .or(() -> Optional.ofNullable(beans.getBeanProvider(JsonMapper.class).getIfAvailable())
                             .map(ApplicationJson::of))
                     .or(() -> second(beans))
-                    .orElseGet(() -> of(JsonMapper.builder().build()));
+                    .orElseGet(Jackson3Json::withDefaults);
         });
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.synod.client.json.PlainJson;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class Jackson2Json implements ApplicationJson {
 
     private static @Nullable Object read(ObjectReader untyped, @Nullable Object data, Type type) {
         try {
-            return untyped.forType(untyped.getTypeFactory().constructType(type)).readValue(Jackson3Json.plain(data));
+            return untyped.forType(untyped.getTypeFactory().constructType(type)).readValue(PlainJson.write(data));
         } catch (JsonProcessingException unlike) {
             throw new IllegalArgumentException(unlike.getOriginalMessage(), unlike);
         }

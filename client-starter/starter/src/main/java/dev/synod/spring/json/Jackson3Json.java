@@ -2,6 +2,7 @@ package dev.synod.spring.json;
 
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
+import dev.synod.client.json.PlainJson;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.Optional;
@@ -43,9 +44,15 @@ final class Jackson3Json implements ApplicationJson {
         parsers = forEvents(mapper.tokenStreamFactory());
     }
 
-    /** Plain JSON again: the application's own serializers have been applied when the event was published. */
-    static String plain(@Nullable Object data) {
-        return JsonMapper.shared().writeValueAsString(data);
+    /** The early releases of Spring Boot 3.5 choose a version of Jackson's annotations that Jackson 3 cannot use. */
+    static ApplicationJson withDefaults() {
+        try {
+            return new Jackson3Json(JsonMapper.builder().build());
+        } catch (LinkageError oldAnnotations) {
+            throw new IllegalStateException("the data of events needs a mapper for JSON. The application has none, and"
+                    + " its jackson-annotations are too old for Synod's. Add the dependency"
+                    + " org.springframework.boot:spring-boot-starter-json, or a bean ApplicationJson", oldAnnotations);
+        }
     }
 
     @Override
@@ -70,7 +77,7 @@ final class Jackson3Json implements ApplicationJson {
     private @Nullable Object read(ObjectReader untyped, @Nullable Object data, Type type) {
         try {
             var typed = untyped.forType(untyped.getConfig().getTypeFactory().constructType(type));
-            try (var parser = parser(typed, plain(data))) {
+            try (var parser = parser(typed, PlainJson.write(data))) {
                 return typed.readValue(parser);
             }
         } catch (JacksonException unlike) {

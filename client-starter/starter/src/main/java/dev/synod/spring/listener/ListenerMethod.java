@@ -4,6 +4,7 @@ import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.event.Event;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
+import dev.synod.client.json.PlainJson;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
@@ -28,9 +29,6 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
 
 /** A bean's method that is called with events. */
 final class ListenerMethod {
@@ -143,8 +141,8 @@ final class ListenerMethod {
         void requireFit(@Nullable Object given) {
             var value = json.convertStrictly(given, type);
             if (value != null && given instanceof Map<?, ?> fields) {
-                for (var field : written(value).properties()) {
-                    if (field.getValue().isNull() && !fields.containsKey(field.getKey())) {
+                for (var field : written(value).entrySet()) {
+                    if (field.getValue() == null && !fields.containsKey(field.getKey())) {
                         throw new IllegalArgumentException("it has no field " + field.getKey());
                     }
                 }
@@ -152,11 +150,11 @@ final class ListenerMethod {
         }
 
         /** As a publisher would write it: a mapper that leaves out nulls misses no field. */
-        private JsonNode written(Object value) {
+        private Map<?, ?> written(Object value) {
             try {
-                return JsonMapper.shared().readTree(json.write(value));
+                return PlainJson.read(json.write(value)) instanceof Map<?, ?> fields ? fields : Map.of();
             } catch (IllegalArgumentException | JacksonException onlyForReading) {
-                return MissingNode.getInstance();
+                return Map.of();
             }
         }
     }

@@ -4,24 +4,21 @@ import dev.synod.spring.listener.Listeners;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Status;
 
 /** Shows the lag and the last error of the listeners for which this process reads. Sends no request. */
-record ListenerHealth(ObjectProvider<Listeners> listeners) implements HealthIndicator {
+record ListenerHealth(ObjectProvider<Listeners> listeners) {
 
     /**
      * Not DOWN: one bad event would have each instance restarted or taken out of service in turn, as soon as it reads.
      */
-    private static final Status FAILING = new Status("FAILING");
+    private static final String FAILING = "FAILING";
 
-    @Override
-    public Health health() {
+    HealthReport health() {
         var all = listeners.stream().flatMap(each -> each.progress().stream()).toList();
-        var health = Health.status(all.stream().anyMatch(one -> one.failure().isPresent()) ? FAILING : Status.UP);
-        all.forEach(one -> health.withDetail(one.listener(), details(one)));
-        return health.build();
+        var details = new LinkedHashMap<String, Object>();
+        all.forEach(one -> details.put(one.listener(), details(one)));
+        boolean isFailing = all.stream().anyMatch(one -> one.failure().isPresent());
+        return new HealthReport(isFailing ? FAILING : HealthReport.UP, details);
     }
 
     private static Map<String, Object> details(Listeners.Progress listener) {

@@ -4,8 +4,12 @@ import dev.synod.client.Elections;
 import dev.synod.client.Leadership;
 import dev.synod.client.SynodSession;
 import dev.synod.spring.advisor.SynodAdvisors;
+import dev.synod.spring.boot.ConditionalOnMovedType;
+import dev.synod.spring.boot.MovedInterface;
+import dev.synod.spring.boot.MovedType;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.listener.Listeners;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -20,10 +24,8 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 
@@ -35,21 +37,31 @@ public final class SynodActuatorAutoConfiguration {
 
     /** If health is available. */
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
+    @ConditionalOnMovedType(MovedType.HEALTH_INDICATOR)
+    @Conditional(HealthReport.IsWanted.class)
     static class OfHealth {
 
         @Bean
-        @ConditionalOnEnabledHealthIndicator("synod")
-        @ConditionalOnMissingBean
-        SynodHealth synodHealthIndicator(SynodSession session) {
-            return new SynodHealth(session);
+        static MovedInterface<?> synodHealthIndicator(ObjectProvider<SynodSession> session) {
+            return HealthReport.indicator(() -> health(session.getObject()));
         }
 
         @Bean
-        @ConditionalOnEnabledHealthIndicator("synod")
-        @ConditionalOnMissingBean
-        ListenerHealth synodListenersHealthIndicator(ObjectProvider<Listeners> listeners) {
-            return new ListenerHealth(listeners);
+        static MovedInterface<?> synodListenersHealthIndicator(ObjectProvider<Listeners> listeners) {
+            return HealthReport.indicator(new ListenerHealth(listeners)::health);
+        }
+
+        /** Shows if this process has a session. Sends no request. */
+        private static HealthReport health(SynodSession session) {
+            var state = session.state();
+            var details = new LinkedHashMap<String, Object>(switch (state) {
+                case SAFE, JEOPARDY -> Map.of("remaining", session.remaining());
+                case CONNECTING, EXPIRED -> Map.of("lastFailure", session.lastFailure());
+                case CLOSED -> Map.<String, Object>of();
+            });
+            session.session().ifPresent(id -> details.put("session", id));
+            details.put("state", state);
+            return new HealthReport(details.containsKey("remaining") ? HealthReport.UP : "OUT_OF_SERVICE", details);
         }
     }
 
@@ -103,28 +115,6 @@ public final class SynodActuatorAutoConfiguration {
                     .toList();
             info.withDetail(
                     "synod", new TreeMap<>(Map.of("session", session.session().orElse("none"), "leads", leads)));
-        }
-    }
-
-    /** Shows if this process has a session. Sends no request. */
-    static final class SynodHealth implements HealthIndicator {
-
-        private final SynodSession session;
-
-        SynodHealth(SynodSession session) {
-            this.session = session;
-        }
-
-        @Override
-        public Health health() {
-            var state = session.state();
-            var health = switch (state) {
-                case SAFE, JEOPARDY -> Health.up().withDetail("remaining", session.remaining());
-                case CONNECTING, EXPIRED -> Health.outOfService().withDetail("lastFailure", session.lastFailure());
-                case CLOSED -> Health.outOfService();
-            };
-            session.session().ifPresent(id -> health.withDetail("session", id));
-            return health.withDetail("state", state).build();
         }
     }
 }

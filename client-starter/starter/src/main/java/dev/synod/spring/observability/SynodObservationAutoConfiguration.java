@@ -28,8 +28,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Configures observations if the application has an {@code ObservationRegistry}, and meters if it has Micrometer. */
 @AutoConfiguration(
         after = SynodAutoConfiguration.class,
-        afterName =
-                "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
+        afterName = {
+            "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
+        })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnBean({SynodSession.class, Elections.class})
 public final class SynodObservationAutoConfiguration {

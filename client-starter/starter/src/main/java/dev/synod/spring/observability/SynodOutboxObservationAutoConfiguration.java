@@ -1,20 +1,22 @@
 package dev.synod.spring.observability;
 
+import dev.synod.spring.boot.ConditionalOnMovedType;
+import dev.synod.spring.boot.MovedInterface;
+import dev.synod.spring.boot.MovedType;
 import dev.synod.spring.outbox.Outboxes;
 import dev.synod.spring.outbox.SynodOutboxAutoConfiguration;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.LinkedHashMap;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 
@@ -41,29 +43,29 @@ public final class SynodOutboxObservationAutoConfiguration {
                         .register(registry);
             };
         }
+    }
 
-        private static OutboxReport report(ObjectProvider<Outboxes> outboxes) {
-            return new OutboxReport(outboxes.getObject().backlog());
-        }
+    private static OutboxReport report(ObjectProvider<Outboxes> outboxes) {
+        return new OutboxReport(outboxes.getObject().backlog());
     }
 
     /** If health is available. */
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
+    @ConditionalOnMovedType(MovedType.HEALTH_INDICATOR)
+    @Conditional(HealthReport.IsWanted.class)
     static class OfOutboxHealth {
 
         /** Never DOWN: all instances share the outbox, and it is there so that they can go on working. */
         @Bean
-        @ConditionalOnEnabledHealthIndicator("synod")
-        HealthIndicator synodOutboxHealthIndicator(Outboxes outboxes) {
-            return () -> {
-                var report = new OutboxReport(outboxes.backlog());
-                return (report.isLate() ? Health.status("DELAYED") : Health.up())
-                        .withDetail("events", report.events())
-                        .withDetail("age", report.age())
-                        .withDetail("failures", report.failures())
-                        .build();
-            };
+        static MovedInterface<?> synodOutboxHealthIndicator(ObjectProvider<Outboxes> outboxes) {
+            return HealthReport.indicator(() -> {
+                var report = report(outboxes);
+                var details = new LinkedHashMap<String, Object>();
+                details.put("events", report.events());
+                details.put("age", report.age());
+                details.put("failures", report.failures());
+                return new HealthReport(report.isLate() ? "DELAYED" : HealthReport.UP, details);
+            });
         }
     }
 }

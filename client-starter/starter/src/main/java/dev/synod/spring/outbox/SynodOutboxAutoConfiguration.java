@@ -43,7 +43,10 @@ import org.springframework.util.function.SingletonSupplier;
 /** Configures the outbox for events, if the application has a database. */
 @AutoConfiguration(
         after = SynodAutoConfiguration.class,
-        afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+        afterName = {
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
+        })
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass({ConnectionHolder.class, DataSourceScriptDatabaseInitializer.class})
 @ConditionalOnBean({DataSource.class, SessionKeeper.class})

@@ -163,7 +163,8 @@ class SynodAutoConfigurationTest {
 
     @Test
     void anotherSpringBootIsRefusedWithASentence() {
-        assertThatThrownBy(() -> BootVersionCheck.require("3.5.4")).hasMessageContaining("runs on 3.5.4");
+        assertThatThrownBy(() -> BootVersionCheck.require("3.4.9")).hasMessageContaining("runs on 3.4.9");
+        assertThatCode(() -> BootVersionCheck.require("3.5.0")).doesNotThrowAnyException();
         assertThatCode(() -> BootVersionCheck.require("4.0.9")).doesNotThrowAnyException();
     }
 

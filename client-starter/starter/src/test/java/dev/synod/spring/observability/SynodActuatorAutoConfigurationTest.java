@@ -1,5 +1,6 @@
 package dev.synod.spring.observability;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -8,7 +9,6 @@ import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.observability.ElectionReport.Place;
 import dev.synod.spring.observability.SynodActuatorAutoConfiguration.SessionContributor;
-import dev.synod.spring.observability.SynodActuatorAutoConfiguration.SynodHealth;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +19,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.health.registry.HealthContributorRegistry;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -74,16 +75,19 @@ class SynodActuatorAutoConfigurationTest {
 
     @Test
     void healthIsOneOfTheApplicationsAndSaysWhatIsWrong() {
-        var healthy = runner.withConfiguration(AutoConfigurations.of(
+        var exposed = runner.withPropertyValues("management.endpoints.web.exposure.include=health");
+        var healthy = exposed.withConfiguration(AutoConfigurations.of(
                 HealthContributorAutoConfiguration.class, HealthContributorRegistryAutoConfiguration.class));
         healthy.run(context -> {
             assertThat(context.getBean(HealthContributorRegistry.class).getContributor("synod")).isNotNull();
-            var health = context.getBean(SynodHealth.class).health();
+            var health = requireNonNull(context.getBean("synodHealthIndicator", HealthIndicator.class).health());
             assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
             assertThat(health.getDetails()).containsKeys("state", "lastFailure");
         });
         healthy.withPropertyValues("management.health.synod.enabled=false")
-                .run(context -> assertThat(context).doesNotHaveBean(SynodHealth.class));
+                .run(context -> assertThat(context).doesNotHaveBean("synodHealthIndicator"));
+        healthy.withPropertyValues("management.health.defaults.enabled=false")
+                .run(context -> assertThat(context).doesNotHaveBean("synodHealthIndicator"));
     }
 
     @Test

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.autoconfigure.env.EnvironmentEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.info.InfoEndpointAutoConfiguration;
@@ -160,6 +161,7 @@ class TokenSecrecyTest {
 
     private static ConfigurableApplicationContext application(int port) {
         return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
                 .properties(
                         "synod.client.endpoints=http://127.0.0.1:" + port,
                         "synod.client.token=" + TOKEN,

@@ -29,6 +29,7 @@ class ManualTest {
             TEST_KIT + "manual",
             TEST_KIT + "housekeeping",
             TEST_KIT + "OwnLockProviderTest.java",
+            "client-starter/embedded/src/test/java/dev/synod/embedded/migration/Release.java",
             "client-starter/processes/src/test/java/dev/synod/spring/container/SynodContainerIT.java",
             "client-starter/processes/src/test/java/dev/synod/spring/boot/PlainProgram.java",
             "client-starter/kotlin/src/test",
