@@ -2,6 +2,7 @@
 
 # Artifacts that 3.5 lacks.
 s:>spring-boot-flyway<:>spring-boot<:
+s:>spring-boot-jdbc<:>spring-boot-autoconfigure<:
 s:>spring-boot-starter-restclient<:>spring-boot-starter-json<:
 s:>spring-boot-starter-micrometer-metrics<:>spring-boot-starter-actuator<:
 s:>spring-boot-health<:>spring-boot-actuator<:

@@ -29,6 +29,12 @@
       <version>${oldest-boot.version}</version>
     </dependency>
     <dependency>
+      <!-- The starter above brings it to an application on Spring Boot 4. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>

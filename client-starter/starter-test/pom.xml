@@ -32,7 +32,7 @@
     <dependency>
       <!-- Applications get theirs with Spring Boot's starter. -->
       <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
+      <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
