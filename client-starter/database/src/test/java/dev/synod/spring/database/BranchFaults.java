@@ -73,8 +73,8 @@ final class BranchFaults {
         awaitWork();
     }
 
-    /** The length of a fault. */
-    private static void pass(Duration time) {
+    /** For the length of a fault, or of a measurement. */
+    static void pass(Duration time) {
         new CompletableFuture<Boolean>().completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
