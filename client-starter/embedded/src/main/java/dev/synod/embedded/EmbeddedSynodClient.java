@@ -76,6 +76,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     /** How long requests are repeated. {@code RestSynodClient} has the same times, and says why. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    private static final Duration OPENING = Duration.ofSeconds(2);
     private static final Duration OF_CURSOR = Duration.ofMillis(500);
     private static final Duration OF_BATCH = Duration.ofMillis(100);
 
@@ -209,7 +210,7 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Session open(OpenSessionRequest request, String idempotencyKey) {
-        return once(context -> sessions.open(request, Optional.of(idempotencyKey), context));
+        return call(OPENING, context -> sessions.open(request, Optional.of(idempotencyKey), context));
     }
 
     @Override

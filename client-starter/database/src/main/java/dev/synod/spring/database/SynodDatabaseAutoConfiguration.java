@@ -63,9 +63,9 @@ public final class SynodDatabaseAutoConfiguration {
         // A renewal that gets no answer must leave time for another, over a new connection.
         var timeout = Math.clamp(settings.ttl().toMillis() / 3, SHORTEST_TIMEOUT_MILLIS, LONGEST_TIMEOUT_MILLIS);
         var schema = TableSchema.of("synod_log", source, environment).name();
-        var log = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
+        var where = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
         var kind = DatabaseKind.of(source);
-        new SynodTables(log, primary, environment, context).createAsAllowed(kind);
+        var log = new SynodTables(where, primary, environment, context).createAsAllowed(kind);
         var loop = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
         return new LogMember(log, kind, loop, Binder.get(environment));
     }

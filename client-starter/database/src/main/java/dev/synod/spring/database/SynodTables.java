@@ -10,6 +10,7 @@ import dev.synod.spring.fence.TableSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +39,8 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
     private static final Map<String, String> OF_FEATURES =
             Map.of("fence", "synod_fence", "listener", "synod_cursor", "outbox", "synod_outbox");
 
-    /** Does nothing if the database does not answer: each request then says what is missing. */
-    void createAsAllowed(DatabaseKind kind) {
+    /** Returns the log. If the database does not answer yet, the tables are created when the log connects to it. */
+    LogDatabase createAsAllowed(DatabaseKind kind) {
         var mode = setting("database").or(() -> setting("fence"));
         boolean isAllowed = mode.isEmpty()
                 ? kind.isInProcess() || !hasMigrations()
@@ -48,10 +49,29 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
                     case EMBEDDED -> kind.isInProcess();
                     case NEVER -> false;
                 };
+        if (!isAllowed || createIfDue(mode.isPresent())) {
+            return log;
+        }
+        var isDone = new AtomicBoolean();
+        LogDatabase.Connector creating = () -> {
+            if (!isDone.get() && createIfDue(mode.isPresent())) {
+                isDone.set(true);
+            }
+            return log.connector().open();
+        };
+        return new LogDatabase(creating, log.schema(), log.timeout());
+    }
+
+    /** Returns whether the database has answered. */
+    private boolean createIfDue(boolean isAskedFor) {
         try (var store = new JdbcLogStore(log)) {
-            if (isAllowed && isDue(store, mode.isPresent())) {
+            if (isDue(store, isAskedFor)) {
                 create(store);
             }
+            return true;
+        } catch (LogStoreException away) {
+            LOG.debug("Synod's tables are not checked: {}", away.getMessage());
+            return false;
         }
     }
 
@@ -74,9 +94,6 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
             return isAskedFor;
         } catch (UnusableDatabaseException unusable) {
             return unusable.lacksTable();
-        } catch (LogStoreException away) {
-            LOG.debug("Synod's tables are not checked: {}", away.getMessage());
-            return false;
         }
     }
 

@@ -33,7 +33,7 @@ final class BranchProcess implements AutoCloseable {
     /** @param work {@code busy} for credits, a job and a listener; otherwise it does only what it is told */
     BranchProcess(String url, String work, Path log) throws IOException {
         this.log = log;
-        process = Jvm.with("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m")
+        process = Jvm.with("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Dh2.bindAddress=127.0.0.1")
                 .running(BranchProcess.class, url, work)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.to(log.toFile()))

@@ -76,6 +76,17 @@ class DatabaseFailoverTest {
     }
 
     @Test
+    void anApplicationThatStartsBeforeItsDatabaseCreatesTheTablesLater(@TempDir Path directory) throws IOException {
+        try (var database = new OwnPostgres(directory);
+                var early = Branch.start(database.url(), List.of(), "synod.client.start=lazy")) {
+            database.start();
+
+            Eventually.holds("it locks", () -> early.locks().tryAcquire("door", Duration.ZERO).isPresent());
+            assertThat(Databases.jdbc(database.url()).queryForList("select * from synod_fence")).isEmpty();
+        }
+    }
+
+    @Test
     void aJobIsNotRunBesideItselfAfterAnOutage(@TempDir Path directory) throws IOException {
         try (var database = new OwnPostgres(directory).start();
                 var one = Branch.start(database.url(), List.of(LongJob.class));

@@ -2,12 +2,18 @@ package dev.synod.spring.database;
 
 import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
+import dev.synod.client.SynodException;
 import dev.synod.sharedlog.ReplicaSettings;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.annotation.Bean;
@@ -55,6 +61,18 @@ class DatabaseLimitsTest {
                 assertThat(late.locks().isCurrent("door", old.fencingToken())).isTrue();
                 assertThat(late.locks().tryAcquire("door", Duration.ZERO)).isEmpty();
             }
+        }
+    }
+
+    @Test
+    void tooLargeAStateIsRefusedWithTheRemedy() {
+        var large = new Publication("large", Optional.empty(), "x".repeat(250_000));
+        try (var branch = Branch.start(url, List.of())) {
+            var events = branch.bean(Events.class);
+
+            assertThatThrownBy(() -> IntStream.range(0, 100).forEach(topic -> events.publish("t" + topic, large)))
+                    .isInstanceOf(SynodException.Refused.class)
+                    .hasMessageContaining("XXXX");
         }
     }
 
