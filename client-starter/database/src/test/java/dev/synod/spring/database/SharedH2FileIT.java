@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Do two processes share their locks through one file? */
 @Tag("long")
@@ -26,8 +28,9 @@ class SharedH2FileIT {
         return token(branch.answers().getLast());
     }
 
-    @Test
-    void theSecondGoesOnWhenTheOneThatServesTheFileIsKilled(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    void theSecondGoesOnWhenTheOneThatServesTheFileEnds(String signal, @TempDir Path directory) throws IOException {
         try (var first = start(directory, "first")) {
             lock(first, "own");
             try (var second = start(directory, "second")) {
@@ -35,9 +38,10 @@ class SharedH2FileIT {
                 long held = lock(first, "door");
                 assertThat(second.ask("lock door")).isEqualTo("taken");
 
-                first.signal("KILL");
+                first.signal(signal);
 
                 assertThat(lock(second, "door")).isGreaterThan(held);
+System.out.println("DBG "+signal+java.nio.file.Files.readString(directory.resolve("first.log")).replaceAll("(?m)^.*\\|-.*\n","")+"\nDBG2"+java.nio.file.Files.readString(directory.resolve("second.log")).replaceAll("(?m)^.*\\|-.*\n",""));
             }
         }
     }
