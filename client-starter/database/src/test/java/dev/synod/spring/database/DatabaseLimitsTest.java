@@ -72,7 +72,7 @@ class DatabaseLimitsTest {
 
             assertThatThrownBy(() -> IntStream.range(0, 100).forEach(topic -> events.publish("t" + topic, large)))
                     .isInstanceOf(SynodException.Refused.class)
-                    .hasMessageContaining("XXXX");
+                    .hasMessageContainingAll("may fill it to " + (8 << 20) + " bytes", "free memory");
         }
     }
 

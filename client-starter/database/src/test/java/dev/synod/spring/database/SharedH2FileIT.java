@@ -41,7 +41,6 @@ class SharedH2FileIT {
                 first.signal(signal);
 
                 assertThat(lock(second, "door")).isGreaterThan(held);
-System.out.println("DBG "+signal+java.nio.file.Files.readString(directory.resolve("first.log")).replaceAll("(?m)^.*\\|-.*\n","")+"\nDBG2"+java.nio.file.Files.readString(directory.resolve("second.log")).replaceAll("(?m)^.*\\|-.*\n",""));
             }
         }
     }
