@@ -14,16 +14,19 @@ import dev.synod.spring.database.Branch.Teller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -32,14 +35,15 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Timeout(180)
 abstract class DatabaseModeContract extends SynodClientContract {
 
-    private static @Nullable Bank running;
+    /** For each subclass, since several may run at once. */
+    private static final Map<Class<?>, Bank> RUNNING = new ConcurrentHashMap<>();
 
-    private record Bank(String url, JdbcTemplate books, Branch one, Branch other) {}
+    private record Bank(JdbcTemplate books, Branch one, Branch other) {}
 
     /** Each subclass calls this before its tests. */
-    static void open(String url) {
+    static void open(TestInfo test, String url) {
         var books = Branch.books(url);
-        running = new Bank(url, books, branch(url), branch(url));
+        RUNNING.put(test.getTestClass().orElseThrow(), new Bank(books, branch(url), branch(url)));
     }
 
     private static Branch branch(String url) {
@@ -47,14 +51,16 @@ abstract class DatabaseModeContract extends SynodClientContract {
                 url, List.of(Teller.class, Reports.class, Audit.class), "synod.client.listener.cursor=database");
     }
 
-    private static Bank bank() {
-        return Objects.requireNonNull(running);
+    private Bank bank() {
+        return Objects.requireNonNull(RUNNING.get(getClass()));
     }
 
     @AfterAll
-    static void closeBranches() {
-        bank().one().close();
-        bank().other().close();
+    static void closeBranches(TestInfo test) {
+        Optional.ofNullable(RUNNING.remove(test.getTestClass().orElseThrow())).ifPresent(bank -> {
+            bank.one().close();
+            bank.other().close();
+        });
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.assertj.core.api.AbstractStringAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -88,6 +89,7 @@ class DatabaseStartTest {
     }
 
     @Test
+    @Tag("long")
     void aSettingDecidesWhetherTablesAreCreated() {
         var url = Databases.postgres();
         var never = "synod.client.fence.initialize=never";
@@ -108,6 +110,7 @@ class DatabaseStartTest {
     }
 
     @Test
+    @Tag("long")
     void theTablesAreInTheSchemaOfThePoolOrOfTheSetting() {
         var plain = Postgres.url() + "?user=postgres";
         for (var setting : List.of("spring.datasource.hikari.schema=", "synod.client.schema=")) {
@@ -120,6 +123,7 @@ class DatabaseStartTest {
     }
 
     @Test
+    @Tag("long")
     void aMarkedDataSourceHasTheLogAndThePrimaryOneTheOtherTables() {
         var own = Databases.postgres();
         var log = Databases.postgres();
@@ -157,6 +161,7 @@ class DatabaseStartTest {
 
     /** The dependency may have come by accident, while other instances use the cluster. */
     @Test
+    @Tag("long")
     void endpointsNeedAModeUnlessTheLogIsInUse() {
         var url = Databases.postgres();
         var endpoints = "synod.client.endpoints=127.0.0.1:" + Ports.free();
@@ -171,6 +176,7 @@ class DatabaseStartTest {
     }
 
     @Test
+    @Tag("long")
     void withoutItsDatabaseItStartsAsWithoutAServerAndHealthSaysWhy() {
         var away = "jdbc:postgresql://127.0.0.1:" + Ports.free() + "/shop";
 

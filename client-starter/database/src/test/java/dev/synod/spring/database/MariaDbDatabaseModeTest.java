@@ -3,6 +3,7 @@ package dev.synod.spring.database;
 import dev.synod.spring.fence.MariaDb;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(MariaDb.class)
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MariaDbDatabaseModeTest extends DatabaseModeContract {
 
     @BeforeAll
-    static void openBranches() {
-        open(Databases.mariaDb());
+    static void openBranches(TestInfo test) {
+        open(test, Databases.mariaDb());
     }
 }
