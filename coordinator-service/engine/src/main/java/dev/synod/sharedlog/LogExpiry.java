@@ -62,19 +62,22 @@ final class LogExpiry {
         return times.isCounting() && now - readAt <= LONGEST_GAP;
     }
 
-    /** Returns the commands that end what is over. They are only valid in a row that has seen no later rows. */
-    List<Command> takeEnds(CoordinationState state, long now) {
-        var ends = new ArrayList<Command>();
+    /** Returns the entries that end what is over. They are only valid in a row that has seen no later rows. */
+    List<RowEntry> takeEnds(CoordinationState state, long now) {
+        var ends = new ArrayList<RowEntry>();
         if (!isInformed(now)) {
             return ends;
         }
         Stream.generate(() -> times.takeEnd(now))
                 .takeWhile(Optional::isPresent)
                 .limit(MOST_ENDS)
-                .forEach(end -> ends.add(end.orElseThrow()));
+                .map(Optional::orElseThrow)
+                .forEach(end -> ends.add(end instanceof Command.ExpireSession(var session)
+                        ? new RowEntry.Expiry(session)
+                        : RowEntry.OfCommand.of(end)));
         // The database's clock shows at least this. If it was set back, the row of this command corrects the estimate.
         if (state.hasHoldsToExpire(rowTime.plusNanos(now - rowAppliedAt))) {
-            ends.add(new Command.ExpireHolds());
+            ends.add(RowEntry.OfCommand.of(new Command.ExpireHolds()));
         }
         return ends;
     }

@@ -176,7 +176,7 @@ final class LogReader implements LogState.Listener {
         }
         var entries = new ArrayList<RowEntry>();
         requests.send(log.level(), entries);
-        expiry.takeEnds(log.state().whole(), time).forEach(end -> entries.add(RowEntry.OfCommand.of(log.level(), end)));
+        entries.addAll(expiry.takeEnds(log.state().whole(), time));
         if (isSealWanted) {
             entries.add(new RowEntry.Seal());
         }

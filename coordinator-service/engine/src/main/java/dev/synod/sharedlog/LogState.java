@@ -136,6 +136,7 @@ final class LogState {
             switch (entry) {
                 case RowEntry.OfCommand(var envelope) -> apply(CommandEnvelope.decode(envelope), row, i, listener);
                 case RowEntry.Renewal(var session) -> renew(session, listener);
+                case RowEntry.Expiry(var session) -> expire(session, row, i, listener);
                 case RowEntry.RaiseLevel(int higher) -> level = Math.max(level, higher);
                 case RowEntry.Begin(var lost) -> begin(lost, row, listener);
                 case RowEntry.Freeze freeze -> frozenAt = OptionalLong.of(last.number());
@@ -145,11 +146,14 @@ final class LogState {
         }
     }
 
-    private void apply(CommandEnvelope written, Row row, int entry, Listener listener) {
-        if (written.command() instanceof Command.ExpireSession(var session)
-                && renewals.getOrDefault(session, 0L) > row.seen()) {
-            return; // its writer did not know of that renewal
+    private void expire(SessionId session, Row row, int entry, Listener listener) {
+        Long renewedIn = renewals.get(session);
+        if (renewedIn != null && renewedIn <= row.seen()) {
+            apply(RowEntry.OfCommand.envelope(new Command.ExpireSession(session)), row, entry, listener);
         }
+    }
+
+    private void apply(CommandEnvelope written, Row row, int entry, Listener listener) {
         var envelope = new CommandEnvelope(level, written.id(), timeOf(row), written.command())
                 .knowingAtMost(state.highestLamport());
         var result = state.apply(new Position(Math.max(position().number() + 1, row.at())), envelope);
@@ -188,7 +192,7 @@ final class LogState {
         state.begin(new Slot(Math.max(Math.max(position().number(), lost.number()) + 2, row.at())));
         renewals.replaceAll((session, before) -> last.number()); // the lost rows may have renewed any of them
         if (isFounding) {
-            var limit = RowEntry.OfCommand.envelope(level, new Command.SetMemoryLimit(MEMORY_LIMIT));
+            var limit = RowEntry.OfCommand.envelope(new Command.SetMemoryLimit(MEMORY_LIMIT));
             state.apply(new Position(position().number() + 1), limit);
         }
         listener.begun();

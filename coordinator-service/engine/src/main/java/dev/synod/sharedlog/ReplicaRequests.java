@@ -13,7 +13,6 @@ import dev.synod.node.port.Timeouts;
 import dev.synod.node.port.WatchKey;
 import dev.synod.node.request.CommandEnvelope;
 import dev.synod.paxos.Decree;
-import dev.synod.paxos.FeatureLevel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -84,7 +83,7 @@ final class ReplicaRequests {
     }
 
     void submit(Command command, Request<Outcome> request) {
-        var envelope = RowEntry.OfCommand.envelope(FeatureLevel.LEVEL_12, command);
+        var envelope = RowEntry.OfCommand.envelope(command);
         var encoded = CommandEnvelope.EncodedCommand.of(envelope);
         if (isFull(1) || encoded.isTooLarge() || bytes + encoded.size() > MOST_BYTES) {
             request.answer().complete(new Answer.Overloaded<>());

@@ -9,6 +9,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.PeerMessage.RequestId;
 import dev.synod.node.request.CommandEnvelope;
 import dev.synod.paxos.Decree;
+import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -33,22 +34,26 @@ sealed interface RowEntry {
     int FREEZE = 5;
     int ADOPT = 6;
     int SEAL = 7;
+    int EXPIRY = 8;
 
     /** A {@link CommandEnvelope}. The row tells its time and whose it is. */
     record OfCommand(Decree.Payload envelope) implements RowEntry {
 
         private static final RequestId NO_ID = new RequestId(new NodeId(1), 0, 0);
 
-        static CommandEnvelope envelope(int level, Command command) {
-            return CommandEnvelope.of(level, NO_ID, Instant.ofEpochSecond(0), command);
+        static CommandEnvelope envelope(Command command) {
+            return CommandEnvelope.of(FeatureLevel.LEVEL_12, NO_ID, Instant.ofEpochSecond(0), command);
         }
 
-        static OfCommand of(int level, Command command) {
-            return new OfCommand(envelope(level, command).encode());
+        static OfCommand of(Command command) {
+            return new OfCommand(envelope(command).encode());
         }
     }
 
     record Renewal(SessionId session) implements RowEntry {}
+
+    /** Ends a session. It is void if the log has a renewal of that session after the row that its writer has seen. */
+    record Expiry(SessionId session) implements RowEntry {}
 
     record RaiseLevel(int level) implements RowEntry {}
 
@@ -76,6 +81,7 @@ sealed interface RowEntry {
             switch (entry) {
                 case OfCommand(var envelope) -> out.tag(COMMAND).block(envelope.bytes());
                 case Renewal(var session) -> Parts.write(session, out.tag(RENEWAL));
+                case Expiry(var session) -> Parts.write(session, out.tag(EXPIRY));
                 case RaiseLevel(int level) -> out.tag(RAISE_LEVEL).number(level);
                 case Begin(var lost) -> out.tag(BEGIN).number(lost.number());
                 case Freeze freeze -> out.tag(FREEZE);
@@ -96,6 +102,7 @@ sealed interface RowEntry {
                     switch (tag) {
                         case COMMAND -> new OfCommand(new Decree.Payload(in.block()));
                         case RENEWAL -> new Renewal(Parts.session(in));
+                        case EXPIRY -> new Expiry(Parts.session(in));
                         case RAISE_LEVEL -> new RaiseLevel(in.count());
                         case BEGIN -> new Begin(Parts.position(in));
                         case FREEZE -> new Freeze();

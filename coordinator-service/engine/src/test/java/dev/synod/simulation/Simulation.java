@@ -3,6 +3,7 @@ package dev.synod.simulation;
 import dev.synod.invariant.InvariantViolation;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.Founders;
+import dev.synod.paxos.Slot;
 import dev.synod.simulation.client.BrokenSidecar;
 import dev.synod.simulation.client.Crowd;
 import dev.synod.simulation.client.Operator;
@@ -14,11 +15,11 @@ import dev.synod.simulation.law.Electorates;
 import dev.synod.simulation.law.HandOvers;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.law.Lawbook;
+import dev.synod.simulation.law.Ledger;
 import dev.synod.simulation.verdict.Verdict;
 import dev.synod.simulation.world.EventQueue;
 import dev.synod.simulation.world.Faults;
 import dev.synod.simulation.world.Machine;
-import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Marks;
 import dev.synod.simulation.world.Plan;
 import dev.synod.simulation.world.Transcript;
@@ -66,6 +67,7 @@ public final class Simulation {
     private final Marks marks = new Marks();
     private final Transcript transcript;
     private final World world;
+    private final Ledger ledger;
     private final History history;
     private final HandOvers handOvers;
     private final Crowd crowd;
@@ -116,7 +118,8 @@ public final class Simulation {
         Lawbook laws = new Lawbook(electorates, queue, marks);
         World.Onlookers onlookers = new World.Onlookers(transcript, laws, marks, laws.roll());
         world = new World(plan.scene(manner.wiring()), queue, onlookers);
-        history = new History(queue, laws.ledger(), marks);
+        ledger = laws.ledger();
+        history = new History(queue, position -> ledger.reaches(new Slot(position.number())), marks);
         handOvers = laws.handOvers();
         crowd = new Crowd(world, history, plan.clients());
         operator = new Operator(world, history, plan);
@@ -183,13 +186,13 @@ public final class Simulation {
         Probe reader = new Probe(world, history);
         reader.askForEvents();
         within(reader.time(), reader::isAnswered, () -> "events: " + reader);
-        Verdict.Found found = new Verdict(history, handOvers, marks).check(plan.clocks(), crowd.beliefs());
+        Verdict.Found found = new Verdict(history, ledger, handOvers, marks).check(plan.clocks(), crowd.beliefs());
         unknown = found.unknown();
         Probe probe = new Probe(world, history);
         probe.askForDigests();
         within(probe.time(), probe::isAnswered, () -> "digests: " + probe);
         // The digests are compared with the ledger as it stands at their positions, in a last judgement.
-        new Verdict(history, handOvers, marks).compareDigests();
+        new Verdict(history, ledger, handOvers, marks).compareDigests();
     }
 
     /** Whether all nodes say that they could be asked; whether that is so is seen when they are. */
@@ -211,11 +214,11 @@ public final class Simulation {
         for (Machine machine : world.present()) {
             applied.add(machine.standing().map(NodeStatus::appliedThrough));
         }
-        return applied.equals(Set.of(Optional.of(history.ledger().prefix())));
+        return applied.equals(Set.of(Optional.of(ledger.prefix())));
     }
 
     private String standings() {
-        StringBuilder text = new StringBuilder("the ledger is chosen through " + history.ledger().prefix());
+        StringBuilder text = new StringBuilder("the ledger is chosen through " + ledger.prefix());
         for (Machine machine : world.present()) {
             text.append(", ").append(machine.id()).append(": ").append(machine.standing());
         }

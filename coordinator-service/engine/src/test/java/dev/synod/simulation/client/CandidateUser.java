@@ -12,7 +12,7 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +56,7 @@ final class CandidateUser implements Client.Activity {
     }
 
     private void enter(int tries) {
-        Machine machine = client.home();
+        Host machine = client.home();
         client.askAt(machine, client.toDo(entry), reply -> {
             if (reply instanceof Reply.Told<Outcome>(Answer.Done<Outcome> answer)) {
                 entered(answer.value(), machine);
@@ -70,7 +70,7 @@ final class CandidateUser implements Client.Activity {
         });
     }
 
-    private void entered(Outcome outcome, Machine machine) {
+    private void entered(Outcome outcome, Host machine) {
         if (!(outcome instanceof Outcome.Entered(CandidateView seen))) {
             done.run();
             return;

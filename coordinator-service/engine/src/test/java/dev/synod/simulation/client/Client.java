@@ -11,7 +11,7 @@ import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.history.Mind;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.SimulatedClock;
 import dev.synod.simulation.world.World;
@@ -49,7 +49,7 @@ final class Client {
     private final Map<TopicName, Long> cursors = new HashMap<>();
     private Optional<StampedEvent> lastRead = Optional.empty();
     private int keys;
-    private Machine home;
+    private Host home;
     private int named;
     private Position heard = Position.ZERO;
     private State state = State.LIVING;
@@ -81,7 +81,7 @@ final class Client {
         this.door = door;
         this.habits = habits;
         this.keeper = new SessionKeeper(this);
-        this.home = chance.pick(world.present());
+        this.home = chance.pick(world.hosts());
     }
 
     int number() {
@@ -180,13 +180,13 @@ final class Client {
         return named;
     }
 
-    Machine home() {
+    Host home() {
         return home;
     }
 
     void moveOn() {
-        Machine left = home;
-        List<Machine> others = world.present().stream().filter(machine -> machine != left).toList();
+        Host left = home;
+        List<Host> others = world.hosts().stream().filter(machine -> machine != left).toList();
         home = others.isEmpty() ? home : chance.pick(others);
     }
 
@@ -234,7 +234,7 @@ final class Client {
         askAt(home(), request, then);
     }
 
-    <T> void askAt(Machine machine, Request<T> request, Consumer<Reply<T>> then) {
+    <T> void askAt(Host machine, Request<T> request, Consumer<Reply<T>> then) {
         door.ask(machine, request, reply -> {
             world.counted();
             if (reply instanceof Reply.Told<T>(Answer.Done<T> done)) {

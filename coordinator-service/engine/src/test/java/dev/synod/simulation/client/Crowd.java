@@ -11,7 +11,7 @@ import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.history.Mind;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,7 +146,7 @@ public final class Crowd {
     /** Reads, at another node and without a quorum, at least what it was told before. */
     private static void readAfter(Client client, Runnable done) {
         Chance chance = client.chance();
-        Machine other = chance.pick(client.world().present());
+        Host other = chance.pick(client.world().hosts());
         // Now and then it asks for what does not exist yet.
         Position position = new Position(client.heard().number() + (chance.happens(0.1) ? 100 : 0));
         client.askAt(
@@ -161,7 +161,7 @@ public final class Crowd {
 
     /** More at once than a node with narrow bounds takes. */
     private static void burst(Client client, Runnable done) {
-        Machine machine = client.home();
+        Host machine = client.home();
         int[] open = {BURST};
         for (int i = 0; i < BURST; i++) {
             Command command = new Command.Release(BURST_LOCK, new HoldName(client.newName()), Optional.empty());

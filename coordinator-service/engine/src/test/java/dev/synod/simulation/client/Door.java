@@ -6,7 +6,7 @@ import dev.synod.simulation.history.History;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.EventQueue;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.World;
 import java.util.concurrent.CompletableFuture;
@@ -41,13 +41,13 @@ final class Door {
     }
 
     /** Asks, and tells {@code then} exactly once. */
-    <T> void ask(Machine machine, Request<T> request, Consumer<Reply<T>> then) {
+    <T> void ask(Host machine, Request<T> request, Consumer<Reply<T>> then) {
         new Call<>(machine, request, then).leave();
     }
 
     private final class Call<T> {
 
-        private final Machine machine;
+        private final Host machine;
         private final Request<T> request;
         private final Consumer<Reply<T>> then;
         private boolean answered;
@@ -55,7 +55,7 @@ final class Door {
         private long arrivedAt;
         private boolean told;
 
-        Call(Machine machine, Request<T> request, Consumer<Reply<T>> then) {
+        Call(Host machine, Request<T> request, Consumer<Reply<T>> then) {
             this.machine = machine;
             this.request = request;
             this.then = then;

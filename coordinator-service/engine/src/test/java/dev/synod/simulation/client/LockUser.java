@@ -15,7 +15,7 @@ import dev.synod.node.port.Answer;
 import dev.synod.simulation.client.Asking.Settled;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import java.time.Duration;
 import java.util.Optional;
@@ -91,7 +91,7 @@ final class LockUser implements Client.Activity {
         AttemptId attempt = new AttemptId(chance.below(Long.MAX_VALUE));
         Command command = new Command.Acquire(
                 wish.lock(), wish.hold(), wish.owner(), wish.mode(), wish.lockDelay(), wish.waiting(), attempt);
-        Machine machine = client.home();
+        Host machine = client.home();
         client.askAt(machine, client.toDo(command), reply -> {
             if (reply instanceof Reply.Told<Outcome>(Answer.Done<Outcome> answer)) {
                 came(answer.value(), machine, attempt);
@@ -101,7 +101,7 @@ final class LockUser implements Client.Activity {
         });
     }
 
-    private void came(Outcome outcome, Machine machine, AttemptId attempt) {
+    private void came(Outcome outcome, Host machine, AttemptId attempt) {
         if (outcome instanceof Outcome.Held(HoldView hold)) {
             held(hold);
         } else if (outcome instanceof Outcome.Waits) {
@@ -122,7 +122,7 @@ final class LockUser implements Client.Activity {
         }
     }
 
-    private void waits(Machine machine, AttemptId attempt) {
+    private void waits(Host machine, AttemptId attempt) {
         Duration limit = wish.waiting() instanceof Waiting.AtMost(Duration most) ? most : ofMillis(200);
         client.askAt(machine, Asking.settled(wish.lock(), wish.hold(), limit), reply -> {
             if (!(reply instanceof Reply.Told<Optional<Settled>>(Answer.Done<Optional<Settled>> answer))) {

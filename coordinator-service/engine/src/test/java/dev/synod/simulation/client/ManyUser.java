@@ -15,7 +15,7 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class ManyUser implements Client.Activity {
     private void put() {
         AttemptId attempt = new AttemptId(chance.below(Long.MAX_VALUE));
         Command command = new Command.AcquireMany(hold, owner, shares, lockDelay, waiting, attempt);
-        Machine machine = client.home();
+        Host machine = client.home();
         client.askAt(machine, client.toDo(command), reply -> {
             if (reply instanceof Reply.Told<Outcome>(Answer.Done<Outcome> answer)) {
                 came(answer.value(), machine, attempt);
@@ -94,7 +94,7 @@ final class ManyUser implements Client.Activity {
         });
     }
 
-    private void came(Outcome outcome, Machine machine, AttemptId attempt) {
+    private void came(Outcome outcome, Host machine, AttemptId attempt) {
         if (outcome instanceof Outcome.ManyHeld(MultiHoldView seen)) {
             held(seen);
         } else if (outcome instanceof Outcome.ManyWaits) {
@@ -114,7 +114,7 @@ final class ManyUser implements Client.Activity {
         }
     }
 
-    private void waits(Machine machine, AttemptId attempt) {
+    private void waits(Host machine, AttemptId attempt) {
         Duration limit = waiting instanceof Waiting.AtMost(Duration most) ? most : Duration.ofMillis(200);
         client.askAt(machine, Looking.settled(hold, limit), reply -> {
             if (!(reply instanceof Reply.Told<Optional<Optional<MultiHoldView>>>(

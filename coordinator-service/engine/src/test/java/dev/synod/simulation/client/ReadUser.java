@@ -9,7 +9,7 @@ import dev.synod.node.port.Answer;
 import dev.synod.simulation.history.Operation.Result;
 import dev.synod.simulation.history.Operation.Result.SawEvents;
 import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.Machine;
+import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ReadUser implements Client.Activity {
         switch (chance.below(4)) {
             case 0 -> client.ask(Looking.events(page, client.patience()), this::told);
             case 1 -> {
-                Machine other = chance.pick(client.world().present());
+                Host other = chance.pick(client.world().hosts());
                 client.askAt(other, Looking.learnedEvents(page), this::told);
             }
             case 2 -> {

@@ -3,13 +3,11 @@ package dev.synod.simulation.history;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.Answer;
 import dev.synod.paxos.NodeId;
-import dev.synod.paxos.Slot;
 import dev.synod.simulation.history.Operation.Fate;
 import dev.synod.simulation.history.Operation.Question;
 import dev.synod.simulation.history.Operation.Result;
 import dev.synod.simulation.history.Operation.Time;
 import dev.synod.simulation.law.Law;
-import dev.synod.simulation.law.Ledger;
 import dev.synod.simulation.world.EventQueue;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Marks;
@@ -24,10 +22,21 @@ import java.util.function.Function;
 public final class History {
 
     private final EventQueue queue;
-    private final Ledger ledger;
+    private final Durability durability;
     private final Marks marks;
     private final List<Operation> operations = new ArrayList<>();
     private Position answered = Position.ZERO;
+
+    /** What the disks have. */
+    public interface Durability {
+
+        boolean reaches(Position position);
+
+        /** Whether a database has lost this position. Then no later answer must contain it. */
+        default boolean hasLost(Position position) {
+            return false;
+        }
+    }
 
     /** How much an answer must contain. */
     public sealed interface Reading {
@@ -78,12 +87,9 @@ public final class History {
         }
 
         private void judge(Position position) {
-            Slot prefix = ledger.prefix();
-            Law.DURABLE.check(
-                    ledger.reaches(new Slot(position.number())),
-                    () -> "votes show the ledger chosen through " + prefix + ": " + operation);
+            Law.DURABLE.check(durability.reaches(position), () -> "the disks lack the position of " + operation);
             Law.FRESH.check(
-                    !mustContain.isAfter(position),
+                    !mustContain.isAfter(position) || durability.hasLost(mustContain),
                     () -> "position " + mustContain + " was answered, or named, before this was asked: " + operation);
             answered = position.isAfter(answered) ? position : answered;
         }
@@ -92,9 +98,9 @@ public final class History {
     /** A question and how to read its answer. */
     public record Query<T>(Question question, Reading reading, Function<T, Result> seen) {}
 
-    public History(EventQueue queue, Ledger ledger, Marks marks) {
+    public History(EventQueue queue, Durability durability, Marks marks) {
         this.queue = queue;
-        this.ledger = ledger;
+        this.durability = durability;
         this.marks = marks;
     }
 
@@ -112,9 +118,5 @@ public final class History {
 
     public List<Operation> operations() {
         return operations;
-    }
-
-    public Ledger ledger() {
-        return ledger;
     }
 }

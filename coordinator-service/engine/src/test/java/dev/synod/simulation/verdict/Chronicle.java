@@ -11,13 +11,20 @@ import dev.synod.node.DecreeReader;
 import dev.synod.node.DecreeReader.Reading;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
+import dev.synod.paxos.FeatureLevel;
+import dev.synod.paxos.NodeId;
 import dev.synod.paxos.Slot;
 import dev.synod.paxos.SnapshotMetadata;
 import dev.synod.simulation.history.Owners;
 import dev.synod.simulation.law.Ledger;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -25,6 +32,11 @@ import java.util.function.Consumer;
 final class Chronicle {
 
     private final List<Entry> entries = new ArrayList<>();
+    private final Map<Position, Entry> byPosition = new HashMap<>();
+
+    /** The positions after which the state of a log in a database has begun again. */
+    private final Set<Position> beginnings = new HashSet<>();
+
     private final Owners owners = new Owners();
     private final Slot first;
     private final Configuration founding;
@@ -83,8 +95,25 @@ final class Chronicle {
         return chronicle;
     }
 
+    /** The steps of a log in a database. Their positions have gaps. */
+    static Chronicle of(List<LogVerdict.Step> steps) {
+        var founding = Configuration.founding(new TreeMap<>(Map.of(new NodeId(1), "database")));
+        var first = new Slot(steps.getFirst().position().number() + 1);
+        Chronicle chronicle = new Chronicle(first, founding.raisedTo(FeatureLevel.NEWEST), 1);
+        for (var step : steps.subList(1, steps.size())) {
+            var reading = step.command().flatMap(payload -> DecreeReader.read(payload, FeatureLevel.NEWEST));
+            var decree = step.command().map(Decree.class::cast).orElseGet(Decree.NoOp::new);
+            chronicle.add(new Entry(step.position(), decree, reading, step.instant(), step.moment()));
+            if (step.command().isEmpty()) {
+                chronicle.beginnings.add(step.position());
+            }
+        }
+        return chronicle;
+    }
+
     private void add(Entry entry) {
         entries.add(entry);
+        byPosition.put(entry.position(), entry);
         entry.meant().ifPresent(command -> {
             if (command instanceof Command.Acquire acquire) {
                 note(acquire.owner(), entry.position(), new Named(acquire.lock(), acquire.hold()));
@@ -113,8 +142,7 @@ final class Chronicle {
     }
 
     Optional<Entry> at(Position position) {
-        long index = position.number() - first.number();
-        return index < 0 || index >= entries.size() ? Optional.empty() : Optional.of(entries.get((int) index));
+        return Optional.ofNullable(byPosition.get(position));
     }
 
     /** The position of a node that has begun the ledger, and has applied nothing. */
@@ -136,6 +164,12 @@ final class Chronicle {
         SnapshotMetadata known = SnapshotMetadata.of(founding).raised(first.before(), founding);
         for (Entry entry : entries) {
             before.accept(entry, state);
+            if (beginnings.contains(entry.position())) {
+                state.beginCluster(new Position(entry.position().number() + 1));
+            }
+            if (known.through().number() < entry.position().number() - 1) {
+                known = known.raised(new Slot(entry.position().number() - 1), founding);
+            }
             Optional<ApplyResult> applied = DecreeReader.enact(state, known, entry.decree());
             known = known.with(entry.decree(), alpha);
             after.accept(new Replayed(entry, applied, state));

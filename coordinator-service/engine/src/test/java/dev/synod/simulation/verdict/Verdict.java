@@ -7,6 +7,7 @@ import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.history.Operation;
 import dev.synod.simulation.law.HandOvers;
+import dev.synod.simulation.law.Ledger;
 import dev.synod.simulation.world.Marks;
 import dev.synod.simulation.world.World.Clocks;
 import java.util.HashSet;
@@ -17,11 +18,13 @@ import java.util.Set;
 public final class Verdict {
 
     private final History history;
+    private final Ledger ledger;
     private final HandOvers handOvers;
     private final Marks marks;
 
-    public Verdict(History history, HandOvers handOvers, Marks marks) {
+    public Verdict(History history, Ledger ledger, HandOvers handOvers, Marks marks) {
         this.history = history;
+        this.ledger = ledger;
         this.handOvers = handOvers;
         this.marks = marks;
     }
@@ -29,8 +32,8 @@ public final class Verdict {
     /** Throws where a law was broken; else tells how many searches ended without an answer, and the final digest. */
     public Found check(Clocks clocks, List<Belief> beliefs) {
         List<Operation> operations = history.operations();
-        Chronicle chronicle = Chronicle.of(history.ledger());
-        new SnapshotChecker(history.ledger()).check(chronicle);
+        Chronicle chronicle = Chronicle.of(ledger);
+        new SnapshotChecker(ledger).check(chronicle);
         new TokenChecker().check(operations);
         new RunChecker(chronicle).check(operations);
         TogetherChecker.check(operations);
@@ -42,7 +45,7 @@ public final class Verdict {
         DeadSessionChecker dead = new DeadSessionChecker(clocks.slowest(), handOvers, operations);
         Grants grants = grants(beliefs);
         Milestones milestones = new Milestones(marks);
-        milestones.note(history.ledger().electorates().all());
+        milestones.note(ledger.electorates().all());
         long digest = StateHash.of(chronicle
                 .replay(replayed -> {
                     sessions.note(replayed);
@@ -62,7 +65,7 @@ public final class Verdict {
         List<Operation> digests = history.operations().stream()
                 .filter(operation -> operation.question() instanceof Operation.Question.SeesDigest)
                 .toList();
-        new ReplayChecker(digests).check(Chronicle.of(history.ledger()));
+        new ReplayChecker(digests).check(Chronicle.of(ledger));
     }
 
     /**
@@ -73,7 +76,7 @@ public final class Verdict {
      */
     public record Found(int unknown, long digest, int operations) {}
 
-    private static Grants grants(List<Belief> beliefs) {
+    static Grants grants(List<Belief> beliefs) {
         Set<LockName> locks = new HashSet<>();
         Set<ElectionName> elections = new HashSet<>();
         Set<Belief.What.Running> runs = new HashSet<>();

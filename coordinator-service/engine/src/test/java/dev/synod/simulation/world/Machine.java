@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk, a clock and one production node at a time, which it turns as a node's own thread would. */
-public final class Machine implements Transport.Inbox {
+public final class Machine implements Host, Transport.Inbox {
 
     /** A node that wants to be woken later than this is woken by its input. */
     private static final long FAR = 3_600_000_000_000L;
@@ -229,6 +229,7 @@ public final class Machine implements Transport.Inbox {
         }
     }
 
+    @Override
     public NodeId id() {
         return settings.self();
     }
@@ -242,19 +243,22 @@ public final class Machine implements Transport.Inbox {
         return clock;
     }
 
+    @Override
     public int lives() {
         return lives;
     }
 
+    @Override
     public boolean isUp() {
         return life.isPresent();
     }
 
+    @Override
     public long pausedUntil() {
         return pausedUntil;
     }
 
-    /** When it goes on, where it stands still: it is paused, or waits for its disk. */
+    @Override
     public long standsUntil() {
         return Math.max(pausedUntil, busyUntil);
     }
@@ -263,12 +267,12 @@ public final class Machine implements Transport.Inbox {
         return life.map(current -> current.node.status());
     }
 
-    /** Where clients ask; empty while it is down. The caller must {@link #wake} it. */
+    @Override
     public Optional<Coordinator> door() {
         return life.map(current -> current.door);
     }
 
-    /** Has {@code mourner} told when the present life ends. */
+    @Override
     public void whenDead(Runnable mourner) {
         life.ifPresent(current -> current.mourners.add(mourner));
     }
@@ -383,7 +387,7 @@ public final class Machine implements Transport.Inbox {
         pausedUntil = Math.max(pausedUntil, world.queue().now() + nanos);
     }
 
-    /** How long it has stood still for its disk, in all. */
+    @Override
     public long stoodStill() {
         return stoodStill;
     }
@@ -416,7 +420,7 @@ public final class Machine implements Transport.Inbox {
         });
     }
 
-    /** Takes a turn as soon as it can. */
+    @Override
     public void wake() {
         turnAt(world.queue().now() + chance.around(20_000));
     }

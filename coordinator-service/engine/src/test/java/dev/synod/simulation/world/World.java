@@ -32,6 +32,7 @@ public final class World {
     };
     private Consumer<Machine> onCrashed = machine -> {};
     private Optional<AssertionError> failure = Optional.empty();
+    private Optional<List<Host>> otherHosts = Optional.empty();
     private long counted;
 
     /**
@@ -180,6 +181,16 @@ public final class World {
     /** All but those that are gone for good: up, or about to be. */
     public List<Machine> present() {
         return machines.stream().filter(machine -> !machine.isRetired()).toList();
+    }
+
+    /** Those that clients ask. */
+    public List<Host> hosts() {
+        return otherHosts.orElseGet(() -> List.copyOf(present()));
+    }
+
+    /** Lets clients ask these instead of the machines. */
+    public void serveBy(List<? extends Host> hosts) {
+        otherHosts = Optional.of(List.copyOf(hosts));
     }
 
     public Machine machine(NodeId id) {

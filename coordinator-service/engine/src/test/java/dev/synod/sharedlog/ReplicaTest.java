@@ -1,0 +1,356 @@
+package dev.synod.sharedlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.coordination.Command;
+import dev.synod.coordination.HoldView;
+import dev.synod.coordination.LockMode;
+import dev.synod.coordination.Outcome;
+import dev.synod.coordination.name.AttemptId;
+import dev.synod.coordination.name.ElectionName;
+import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.ProcessName;
+import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.name.TopicName;
+import dev.synod.node.port.Answer;
+import dev.synod.node.port.WatchKey;
+import dev.synod.node.snapshot.SnapshotCodec;
+import dev.synod.paxos.FeatureLevel;
+import dev.synod.sharedlog.LogStore.NewRow;
+import dev.synod.sharedlog.ReplicaHost.Fate;
+import dev.synod.sharedlog.ReplicaStatus.Condition;
+import dev.synod.sharedlog.RowEntry.Renewal;
+import dev.synod.simulation.world.Chance;
+import dev.synod.simulation.world.EventQueue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Two replicas over one simulated database, one situation at a time. */
+class ReplicaTest {
+
+    private static final LockName LOCK = new LockName("ledger");
+    private static final Duration TTL = Duration.ofSeconds(10);
+    private static final Duration WITHIN = Duration.ofSeconds(5);
+
+    private final EventQueue queue = new EventQueue();
+    private final SimulatedLog log = new SimulatedLog(queue);
+    private final ReplicaSettings settings = ReplicaSettings.STANDARD.withSnapshots(50, Duration.ZERO);
+    private int named;
+    private final ReplicaHost one = start(settings);
+    private final ReplicaHost other = start(settings);
+
+    private ReplicaHost start(ReplicaSettings own) {
+        var chance = new Chance(1, Chance.Concern.TURN, ++named);
+        var host = new ReplicaHost(named, new ReplicaHost.Setting(queue, log, own), chance, 1);
+        host.start();
+        done(host.replica().started());
+        return host;
+    }
+
+    private <T> T done(CompletableFuture<T> future) {
+        long end = queue.now() + Duration.ofMinutes(5).toNanos();
+        while (!future.isDone() && queue.now() < end) {
+            queue.step();
+        }
+        assertThat(future).isDone();
+        return future.join();
+    }
+
+    private void pass(Duration time) {
+        var over = new CompletableFuture<Boolean>();
+        queue.in(time.toNanos(), () -> over.complete(true));
+        done(over);
+    }
+
+    static <T> T value(CompletableFuture<Answer<T>> answer) {
+        if (answer.getNow(null) instanceof Answer.Done<T> done) {
+            return done.value();
+        }
+        throw new AssertionError("not done: " + answer.getNow(null));
+    }
+
+    private <T> T answer(CompletableFuture<Answer<T>> answer) {
+        done(answer);
+        return value(answer);
+    }
+
+    private Outcome submit(ReplicaHost host, Command command) {
+        return answer(host.replica().submit(command, WITHIN));
+    }
+
+    private SessionId open(ReplicaHost host) {
+        var open = new Command.OpenSession(new ProcessName("p" + ++named), TTL, Map.of(), Optional.empty());
+        return ((Outcome.SessionOpened) submit(host, open)).session().id();
+    }
+
+    private Command.Acquire acquire(SessionId session, Command.Waiting waiting) {
+        return new Command.Acquire(
+                LOCK,
+                new HoldName("h" + ++named),
+                new Command.Owner.InSession(session),
+                LockMode.EXCLUSIVE,
+                Duration.ZERO,
+                waiting,
+                new AttemptId(named));
+    }
+
+    private Command.Acquire acquire(SessionId session) {
+        return acquire(session, new Command.Waiting.No());
+    }
+
+    private HoldView hold(ReplicaHost host, SessionId session) {
+        return ((Outcome.Held) submit(host, acquire(session))).hold();
+    }
+
+    private static long token(HoldView hold) {
+        return ((HoldView.State.Held) hold.state()).token().number();
+    }
+
+    private boolean renew(ReplicaHost host, SessionId session) {
+        return answer(host.replica().renew(session, state -> state.session(session).isPresent(), WITHIN));
+    }
+
+    private boolean isOpen(ReplicaHost host, SessionId session) {
+        return answer(host.replica().read(state -> state.session(session).isPresent(), WITHIN));
+    }
+
+    private List<HoldView> holders(ReplicaHost host) {
+        return answer(host.replica().read(state -> state.lock(LOCK).holders(), WITHIN));
+    }
+
+    private void writeRows(ReplicaHost host, int rows) {
+        for (int i = 0; i < rows; i++) {
+            submit(host, new Command.BreakLock(new LockName("unused")));
+        }
+    }
+
+    @Test
+    void aLockOfOneReplicaIsTakenAtTheOther() {
+        hold(one, open(one));
+
+        assertThat(submit(other, acquire(open(other)))).isInstanceOf(Outcome.LockUnavailable.class);
+        assertThat(other.replica().standing().memory().limit()).isEqualTo(16L << 20);
+    }
+
+    @Test
+    void allThatWaitsGoesIntoOneCall() {
+        var session = open(one);
+        other.crash();
+        int before = log.calls();
+
+        var answers = IntStream.range(0, 16).mapToObj(i -> one.replica().submit(acquire(session), WITHIN)).toList();
+        renew(one, session);
+
+        assertThat(answers).allMatch(CompletableFuture::isDone);
+        assertThat(log.calls() - before).isOne();
+    }
+
+    @Test
+    void anIdleReplicaCallsOnceASecondAlsoWhileItWatchesAnElectionAndATopic() {
+        other.crash();
+        var minute = Duration.ofMinutes(1);
+        var waits = Stream.of(new WatchKey.OfElection(new ElectionName("e")), new WatchKey.OfTopic(new TopicName("t")))
+                .map(key -> one.replica().await(key, state -> Optional.empty(), minute))
+                .toList();
+        int before = log.calls();
+
+        waits.forEach(this::done);
+
+        assertThat(log.calls() - before).isBetween(55, 65);
+    }
+
+    @Test
+    void aWaiterAtAnotherReplicaGetsTheLockWithin100Milliseconds() {
+        var held = hold(one, open(one));
+        var wanted = acquire(open(other), new Command.Waiting.InQueue());
+        submit(other, wanted);
+        var granted = other.replica().await(
+                new WatchKey.OfHold(LOCK, wanted.hold()),
+                state -> state.hold(LOCK, wanted.hold()).filter(hold -> hold.state() instanceof HoldView.State.Held),
+                TTL);
+        pass(Duration.ofSeconds(3));
+
+        submit(one, new Command.Release(LOCK, held.hold(), Optional.empty()));
+        pass(Duration.ofMillis(100));
+
+        assertThat(value(granted)).isPresent();
+    }
+
+    @Test
+    void theSessionOfACrashedReplicaEndsAfterItsTimeToLive() {
+        var session = open(one);
+        one.crash();
+
+        pass(TTL.minusMillis(100));
+        assertThat(isOpen(other, session)).isTrue();
+        pass(Duration.ofMillis(1_200));
+        assertThat(isOpen(other, session)).isFalse();
+    }
+
+    @Test
+    void anExpiryIsVoidIfItsWriterDidNotKnowOfARenewal() {
+        var session = open(one);
+        isOpen(other, session);
+        one.crash();
+        var third = start(settings);
+        pass(TTL.minusMillis(300));
+        other.writes(row -> { // the renewal overtakes the row
+            other.writes(same -> same);
+            log.append(new NewRow(7, row.seen(), row.digest(), RowEntry.encode(List.of(new Renewal(session)))), 1);
+            third.crash();
+            return row;
+        });
+
+        pass(TTL);
+        assertThat(log.lastRow()).isEqualTo(5);
+        assertThat(isOpen(other, session)).isTrue();
+        pass(Duration.ofSeconds(1));
+        assertThat(isOpen(other, session)).isFalse();
+    }
+
+    @Test
+    void anOutageEndsNoSessionAndItsRequestsNameTheCause() {
+        var session = open(one);
+        List.of(one, other).forEach(host -> host.callsEnd(() -> Fate.REFUSED));
+
+        var refused = done(one.replica().submit(acquire(session), WITHIN));
+        pass(Duration.ofMinutes(2));
+        assertThat(one.replica().standing().condition()).isEqualTo(Condition.UNREACHABLE);
+        other.callsEnd(() -> Fate.ANSWERED);
+        pass(Duration.ofSeconds(5));
+        one.callsEnd(() -> Fate.ANSWERED);
+
+        assertThat(refused).isEqualTo(new Answer.NotServing<>("the database is away"));
+        assertThat(renew(one, session)).isTrue();
+        assertThat(holders(one)).isEmpty();
+    }
+
+    @Test
+    void aLostAnswerIsUnknownAndItsRepetitionFindsTheHold() {
+        var wanted = acquire(open(one));
+        one.callsEnd(() -> Fate.ANSWER_LOST);
+
+        assertThat(done(one.replica().submit(wanted, WITHIN))).isInstanceOf(Answer.Unknown.class);
+        one.callsEnd(() -> Fate.ANSWERED);
+        var first = holders(other);
+
+        assertThat(first).containsExactly(((Outcome.Held) submit(one, wanted)).hold());
+    }
+
+    @Test
+    void aReplicaThatWasPausedAcrossATruncationGrantsNothing() {
+        var sleeper = open(one);
+        one.pause(Duration.ofSeconds(3).toNanos());
+        var onWaking = one.replica().submit(acquire(sleeper), WITHIN);
+        var held = hold(other, open(other));
+        writeRows(other, 200);
+
+        assertThat(done(onWaking)).isInstanceOf(Answer.Unknown.class);
+        assertThat(one.brokenChains()).isOne();
+        assertThat(holders(one)).containsExactly(held);
+        assertThat(one.replica().firstPositions().all()).as("no other session ends").hasSize(1);
+        assertThat(log.liveRows()).isLessThanOrEqualTo(110);
+    }
+
+    @Test
+    void afterLostCommitsTokensGrowAndTheOldSessionsCanOnlyExpire() {
+        var session = open(one);
+        var unaffected = open(other);
+        other.pause(Duration.ofSeconds(1).toNanos());
+        var lost = hold(one, session);
+        var before = one.replica().firstPositions();
+
+        log.lose(1);
+        log.setClockBack(Duration.ofHours(1).toNanos());
+        pass(Duration.ofSeconds(3));
+
+        assertThat(one.brokenChains()).isOne();
+        assertThat(other.brokenChains()).isZero();
+        assertThat(other.replica().firstPositions().all()).hasSize(2).endsWith(before.first());
+        assertThat(submit(other, acquire(unaffected))).isInstanceOf(Outcome.SessionOfBackup.class);
+        assertThat(token(hold(other, open(other)))).isGreaterThan(token(lost));
+    }
+
+    @Test
+    void replicasThatApplyDifferentlyGiveUpTheirSessionsAndAgreeOnOneState() {
+        var session = open(one);
+        var held = hold(one, session);
+        other.writes(row -> {
+            other.writes(same -> same);
+            return new NewRow(row.mark(), row.seen(), row.digest() + 1, row.entries());
+        });
+
+        assertThat(done(other.replica().submit(acquire(session), WITHIN))).isInstanceOf(Answer.Unknown.class);
+        pass(Duration.ofSeconds(2));
+
+        for (var host : List.of(one, other, start(settings))) {
+            assertThat(holders(host)).containsExactly(held);
+            assertThat(submit(host, acquire(session))).isInstanceOf(Outcome.SessionOfBackup.class);
+        }
+        assertThat(List.of(one.brokenChains(), other.brokenChains())).containsExactly(1, 1);
+    }
+
+    /** A release that gives another digest here stops all sessions while it runs beside this one. */
+    @Test
+    void theDigestOfLevel12NeverChanges() {
+        var session = open(one);
+        hold(one, session);
+        submit(one, acquire(session));
+        submit(one, new Command.CloseSession(session));
+        writeRows(one, 1);
+
+        assertThat(log.read(log.lastRow(), 1).getFirst().digest()).isEqualTo(-6451677904064333841L);
+    }
+
+    @Test
+    void aReplicaThatLacksTheLevelRefusesInWords() {
+        start(new ReplicaSettings(FeatureLevel.NEWEST + 1, 50, Duration.ZERO));
+
+        assertThat(done(one.replica().read(state -> true, WITHIN)))
+                .isInstanceOfSatisfying(Answer.NotServing.class, refused -> assertThat(refused.reason())
+                        .contains("feature level " + (FeatureLevel.NEWEST + 1), "Run the newer release"));
+    }
+
+    @Test
+    void aLogWithoutItsSnapshotsIsRefusedWithTheRemedy() {
+        writeRows(one, 200);
+        pass(Duration.ofSeconds(1));
+        log.deleteSnapshots();
+
+        assertThat(start(settings).replica().standing().obstacle().orElseThrow()).contains("lacks row 0", "Restore");
+    }
+
+    @Test
+    void aTimedHoldEndsByTheDatabasesClock() {
+        submit(one, new Command.AcquireTimed(LOCK, new HoldName("timed"), open(one), Duration.ofSeconds(30)));
+        one.crash();
+
+        pass(Duration.ofSeconds(29));
+        assertThat(holders(other)).hasSize(1);
+        pass(Duration.ofSeconds(3));
+        assertThat(holders(other)).isEmpty();
+    }
+
+    @Test
+    void nothingAfterTheSealHasAnEffectAndTheBackupHasAllBefore() {
+        var session = open(other);
+        var held = hold(other, session);
+
+        assertThat(done(one.replica().seal()).condition()).isEqualTo(Condition.SEALED);
+        var late = other.replica().submit(new Command.Release(LOCK, held.hold(), Optional.empty()), WITHIN);
+
+        assertThat(done(late)).isInstanceOf(Answer.NotServing.class);
+        var later = start(settings);
+        assertThat(List.of(one, other, later)).allMatch(host -> host.seals() == 1);
+        byte[] backup = done(one.replica().snapshot()).bytes();
+        assertThat(done(later.replica().snapshot()).bytes()).isEqualTo(backup);
+        assertThat(SnapshotCodec.decode(backup).state().lock(LOCK).holders()).containsExactly(held);
+    }
+}
