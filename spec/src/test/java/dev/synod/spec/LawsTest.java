@@ -49,6 +49,7 @@ class LawsTest {
                     CLOCKS.stream().filter(law -> !law.equals("EXACT")), Stream.of("SHORT"))
             .toList();
     private static final List<String> SESSIONS = List.of("GIVES_UP_FIRST");
+    private static final List<String> SHARED_LOG = List.of("PREFIX", "TOKEN_GROWS", "GIVES_UP_FIRST");
     private static final List<String> UPGRADE = List.of("AGREEMENT", "UNDERSTOOD", "WAY_BACK");
 
     @TestFactory
@@ -78,6 +79,7 @@ class LawsTest {
                         laws("CausalClocks", "MCFloors", FLOORS),
                         laws("CausalClocks", "MCFloorsLeft", FLOORS),
                         laws("Sessions", "MCSessions", SESSIONS),
+                        laws("SharedLog", "MCSharedLog", SHARED_LOG),
                         laws("Upgrade", "MCUpgrade", UPGRADE),
                         laws("Upgrade", "MCObservers", UPGRADE))
                 .flatMap(tests -> tests);

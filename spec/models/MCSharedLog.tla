@@ -1,0 +1,7 @@
+----------------------------- MODULE MCSharedLog -----------------------------
+(* SharedLog, with replicas that are alike. *)
+EXTENDS SharedLog, TLC
+
+\* Replicas may change places.
+Alike == Permutations(Replica)
+=============================================================================
