@@ -158,6 +158,11 @@
 
     <!-- The archive: JPA too, H2 as a database in a file, and a circuit breaker for a database that fails. -->
     <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
     </dependency>

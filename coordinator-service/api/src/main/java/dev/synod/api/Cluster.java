@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param firstRetained the oldest slot that this node still stores
  * @param level the feature level in force. {@code synod upgrade} raises it
  * @param memory the memory of the replicated state
+ * @param database null, unless the instance serves the log in a database. Then there are no members and no president
  */
 public record Cluster(
         String clusterId,
@@ -26,7 +27,17 @@ public record Cluster(
         long firstRetained,
         int observers,
         int level,
-        Memory memory) {
+        Memory memory,
+        Optional<Database> database) {
+
+    /**
+     * The database that orders the commands in the place of a cluster.
+     *
+     * @param url without user and parameters
+     * @param row the number of the last row of the log that the instance has applied
+     * @param obstacle why the instance answers no requests; null if it does
+     */
+    public record Database(String url, long row, Optional<String> obstacle) {}
 
     /**
      * The memory of the replicated state, in bytes, as all nodes estimate it in the same way.

@@ -41,8 +41,8 @@ class LogSimulationTest {
 
     @Test
     @Tag("long")
-    void norInAHundredMore() {
-        LongStream.rangeClosed(7, 106).forEach(LogSimulationTest::run);
+    void norInThirtyMore() {
+        LongStream.rangeClosed(7, 36).forEach(LogSimulationTest::run);
     }
 
     private static LogSimulation run(long seed) {

@@ -1,5 +1,6 @@
 package dev.synod.server.cli;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +18,9 @@ import picocli.CommandLine.Unmatched;
         description = {
             "Runs a node until SIGTERM. Without settings it is a cluster of one on http://localhost:7171 and stores "
                     + "its data in ./synod-data.",
+            "",
+            "With --database URL it is no node, but serves the dashboard and the API for applications that have only"
+                    + " their database: docs/database.md. Also set SYNOD_DATABASE_USERNAME and _PASSWORD.",
             "",
             "Settings, which may also be environment variables (SYNOD_NODE_ID=1):",
             "  --synod.node.id=1              id of this node; its data directory belongs to this id for good",
@@ -48,6 +52,8 @@ import picocli.CommandLine.Unmatched;
         })
 final class ServerCommand implements Callable<Integer> {
 
+    private static final String DATABASE = "--database";
+
     @SuppressWarnings("UnusedVariable") // for the help
     @Parameters(paramLabel = "--property=value", arity = "0..*", description = "settings")
     private List<String> settings = List.of();
@@ -60,15 +66,37 @@ final class ServerCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
+    /** Replaces {@code --database URL} and {@code --database=URL} with the setting that they stand for. */
+    static String[] spelledOut(String[] arguments) {
+        var spelled = new ArrayList<String>();
+        var rest = new ArrayDeque<>(List.of(arguments));
+        while (!rest.isEmpty()) {
+            var argument = rest.remove();
+            boolean hasValueNext = argument.equals(DATABASE) && !rest.isEmpty() && !rest.element().startsWith("--");
+            var joined = hasValueNext ? DATABASE + "=" + rest.remove() : argument;
+            // An empty URL stays as it is, and is refused: it must not start a cluster of one.
+            spelled.add(joined.replaceFirst("^" + DATABASE + "=(?=\\s*\\S)", "--synod.database.url="));
+        }
+        return spelled.toArray(String[]::new);
+    }
+
     /** Whether all arguments are settings for the server. Help options and words without dashes are not. */
     static boolean areSettings(String[] arguments) {
-        return Arrays.stream(arguments)
+        return Arrays.stream(arguments).noneMatch(ServerCommand::lacksUrl) && Arrays.stream(arguments)
                 .allMatch(argument -> argument.startsWith("--") && !List.of("--help", "--version").contains(argument));
+    }
+
+    private static boolean lacksUrl(String argument) {
+        return argument.strip().matches(DATABASE + "=?");
     }
 
     @Override
     public Integer call() {
+        var given = spelledOut(spec.commandLine().getParseResult().originalArgs().toArray(String[]::new));
         throw new CommandLine.ParameterException(
-                spec.commandLine(), "write settings as --property=value, with = and no blank");
+                spec.commandLine(),
+                Arrays.stream(given).anyMatch(ServerCommand::lacksUrl)
+                        ? DATABASE + " needs a JDBC URL. If it comes from a variable, check that it is set"
+                        : "write settings as --property=value, with = and no blank");
     }
 }

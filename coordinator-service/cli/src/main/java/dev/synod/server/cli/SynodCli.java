@@ -57,9 +57,10 @@ public final class SynodCli {
      */
     public static void run(String[] arguments, Consumer<String[]> server, SnapshotTools backups, TokenTools tokens) {
         var settings = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
-        if (arguments.length > 0 && arguments[0].equals("server") && ServerCommand.areSettings(settings)) {
+        var ofServer = ServerCommand.spelledOut(settings);
+        if (arguments.length > 0 && arguments[0].equals("server") && ServerCommand.areSettings(ofServer)) {
             ParentWatch.watchIfAsked();
-            server.accept(settings);
+            server.accept(ofServer);
         } else if (arguments.length == 1 && arguments[0].equals("health")) {
             System.exit(new HealthCommand().call()); // without the parser, which costs more than the check
         } else {

@@ -25,6 +25,11 @@ public final class FakeTools implements SnapshotTools, TokenTools {
     }
 
     @Override
+    public byte[] take(Log log) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void checkReplacement(Path file, byte[] snapshot) {
         // Each file may be replaced.
     }

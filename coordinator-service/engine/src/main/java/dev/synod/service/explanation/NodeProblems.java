@@ -189,30 +189,39 @@ public final class NodeProblems {
     }
 
     private void lookAtMemory() {
-        var memory = node.storage().memory();
+        ofMemory(node.storage().memory(), remedy(node.storage().memory())).ifPresent(found::add);
+    }
+
+    /** Describes a state that is nearly full; empty if it has room. */
+    public static Optional<Item> ofMemory(StateMeter.Memory memory, String remedy) {
         long percent = 100 * memory.used() / memory.limit();
         if (percent >= NEARLY_FULL) {
-            found.add(new Item(
+            return Optional.of(new Item(
                     "state-nearly-full",
                     Severity.warning,
                     "The replicated state takes " + percent + " % of its limit of " + (memory.limit() >> 20)
                             + " MB. At the limit, requests that add something get 429.",
-                    Optional.of(remedy(memory)),
+                    Optional.of(remedy),
                     Optional.empty()));
-        } else if (memory.percentDeniedToEvents() >= NEARLY_FULL_FOR_EVENTS) {
-            found.add(littleRoomForEvents(memory));
         }
+        return memory.percentDeniedToEvents() >= NEARLY_FULL_FOR_EVENTS
+                ? Optional.of(littleRoomForEvents(memory, remedy))
+                : Optional.empty();
     }
 
     /** Describes a state that leaves little room for events. */
     public static Item littleRoomForEvents(StateMeter.Memory memory) {
+        return littleRoomForEvents(memory, remedy(memory));
+    }
+
+    private static Item littleRoomForEvents(StateMeter.Memory memory, String remedy) {
         return new Item(
                 "little-room-for-events",
                 Severity.warning,
                 "Without old events, the replicated state takes " + ((memory.used() - memory.spare()) >> 20)
                         + " MB. At " + (memory.limitOfEvents() >> 20) + " MB, half of its limit, new events get 429.",
                 Optional.of("Each topic keeps its newest event, so delete topics that nobody needs with DELETE"
-                        + " /v1/topics/{topic}. " + remedy(memory)),
+                        + " /v1/topics/{topic}. " + remedy),
                 Optional.empty());
     }
 

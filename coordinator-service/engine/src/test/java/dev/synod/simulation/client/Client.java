@@ -186,7 +186,7 @@ final class Client {
 
     void moveOn() {
         Host left = home;
-        List<Host> others = world.hosts().stream().filter(machine -> machine != left).toList();
+        List<Host> others = world.hosts().stream().filter(machine -> !machine.equals(left)).toList();
         home = others.isEmpty() ? home : chance.pick(others);
     }
 

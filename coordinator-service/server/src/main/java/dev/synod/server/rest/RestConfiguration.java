@@ -58,7 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
-/** The REST API as Spring beans. It needs beans of the types {@link Coordinator} and {@link ClusterSettings}. */
+/** The REST API as Spring beans. It needs a {@link Coordinator}, its administration and {@link ClusterSettings}. */
 @Configuration(proxyBeanMethods = false)
 @Import({
     LockService.class,

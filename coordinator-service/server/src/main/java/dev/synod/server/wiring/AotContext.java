@@ -18,8 +18,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Starts the instance from the context that the build prepared with Spring's ahead-of-time processing. That saves a
- * third of the start. No prepared context has JWTs or an archive. If the settings need other beans, Spring creates the
- * context at the start, from the same classes.
+ * third of the start. No prepared context has JWTs, an archive or a shared log. If the settings need other beans,
+ * Spring creates the context at the start, from the same classes.
  */
 final class AotContext implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
@@ -29,7 +29,8 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
     private static final String DRAWING = "spring.aot.processing";
 
     /** Settings with these prefixes decide which beans an instance has, */
-    private static final Set<String> DECISIVE = Set.of("spring.", "management.", "server.", "synod.archive.");
+    private static final Set<String> DECISIVE =
+            Set.of("spring.", "management.", "server.", "synod.archive.", "synod.database.");
 
     /** except these, which are read at the start in any case. */
     private static final Set<String> HARMLESS = Set.of(

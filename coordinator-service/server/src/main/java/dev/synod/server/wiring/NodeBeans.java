@@ -1,6 +1,5 @@
 package dev.synod.server.wiring;
 
-import ch.qos.logback.classic.LoggerContext;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
 import dev.synod.node.port.Journal;
@@ -11,11 +10,9 @@ import dev.synod.node.port.RandomSource;
 import dev.synod.paxos.NodeId;
 import dev.synod.paxos.TraceListener;
 import dev.synod.server.archive.CircuitBreakerArchive;
-import dev.synod.server.http.HttpSettings;
 import dev.synod.server.journal.FileJournal;
 import dev.synod.server.journal.storage.DamagedJournalException;
 import dev.synod.server.journal.storage.JournalFailedException;
-import dev.synod.server.ops.CertificateProblems;
 import dev.synod.server.ops.ClusterHealth;
 import dev.synod.server.ops.CounterMetrics;
 import dev.synod.server.ops.DuplicateProblems;
@@ -24,25 +21,18 @@ import dev.synod.server.ops.LoopHealth;
 import dev.synod.server.ops.LostJournalProblems;
 import dev.synod.server.ops.MemberProblems;
 import dev.synod.server.ops.RefusalProblems;
-import dev.synod.server.ops.SizeMetrics;
 import dev.synod.server.ops.StatusMetrics;
 import dev.synod.server.ops.StatusReporter;
 import dev.synod.server.ops.StorageHealth;
-import dev.synod.server.ops.SynodInfoContributor;
-import dev.synod.server.ops.Tracing;
 import dev.synod.server.ops.UnreachedMemberProblems;
 import dev.synod.server.ops.UnstablePeerProblems;
 import dev.synod.server.ops.VotingHealth;
 import dev.synod.server.rest.cluster.ClusterSettings;
-import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
-import dev.synod.server.security.AuditSettings;
 import dev.synod.server.transport.PeerAddress;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -56,16 +46,17 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.info.SslInfo;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
- * The beans of an instance, in the order of their dependencies. Component scans skip this class, because tests of the
+ * The beans of a node, in the order of their dependencies. Component scans skip this class, because tests of the
  * REST API replace the node.
  */
+@Conditional(SharedLogBeans.WithoutDatabase.class)
 @Import(ArchiveBeans.class)
 class NodeBeans {
 
@@ -87,7 +78,8 @@ class NodeBeans {
     PeerTransport peers(OpenedJournal opened, Environment environment, SslBundles bundles) {
         ApiAddress.refuseAnyAuthority(environment, bundles); // here, since no port is open yet
         var peer = Binder.get(environment).bindOrCreate("synod.peer", SynodServerProperties.Peer.class);
-        var peers = new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release(environment));
+        var release = InstanceBeans.release(environment);
+        var peers = new PeerTransport(opened.plan(), PeerCertificates.of(peer, bundles), release);
         if (environment.containsProperty(ApiSecurityConfiguration.FILE)) {
             peers.requireCallers();
         }
@@ -95,8 +87,10 @@ class NodeBeans {
     }
 
     @Bean
-    HttpSettings httpSettings(Environment environment) {
-        return Binder.get(environment).bindOrCreate("synod.http", SynodServerProperties.Http.class).settings();
+    InstanceBeans.Identity identity(OpenedJournal opened) {
+        var plan = opened.plan();
+        var directory = Optional.of(plan.directory()).filter(any -> hasDirectory(plan));
+        return new InstanceBeans.Identity(plan.self(), plan.clusterId(), directory);
     }
 
     @Bean
@@ -172,7 +166,7 @@ class NodeBeans {
         var addresses = plan.members().texts();
         plan.settings().address().ifPresent(address -> addresses.put(plan.self(), address));
         var door = plan.hasPeers() ? ClusterSettings.Door.OPEN : ClusterSettings.Door.NONE;
-        var own = new NodeRelease(release(environment), plan.settings().level());
+        var own = new NodeRelease(InstanceBeans.release(environment), plan.settings().level());
         return new ClusterSettings(plan.clusterId(), addresses, door, PeerAddress::parse, () -> {
             var releases = peers.releases();
             releases.put(plan.self(), own);
@@ -198,11 +192,6 @@ class NodeBeans {
     @Bean("vote")
     VotingHealth votingHealth(Node node) {
         return new VotingHealth(node::status);
-    }
-
-    @Bean
-    CertificateProblems certificateProblems(SslBundles bundles) {
-        return new CertificateProblems(new SslInfo(bundles), InstantSource.system());
     }
 
     @Bean
@@ -266,11 +255,6 @@ class NodeBeans {
     }
 
     @Bean
-    SizeMetrics sizeMeters(Node node) {
-        return new SizeMetrics(node);
-    }
-
-    @Bean
     StatusReporter standingWatch(
             Node node, StatusMetrics meters, OpenedJournal opened, Shutdown shutdown, LostJournalProblems journal) {
         var window = new EventRetention(node, opened.plan().window());
@@ -283,42 +267,6 @@ class NodeBeans {
             members.look();
             journal.look();
         });
-    }
-
-    @Bean
-    SynodInfoContributor infoContributor(OpenedJournal opened, Environment environment) {
-        var plan = opened.plan();
-        return new SynodInfoContributor(plan.self(), plan.clusterId(), release(environment));
-    }
-
-    private static String release(Environment environment) {
-        return environment.getProperty("spring.application.version", "not from a jar");
-    }
-
-    @Bean
-    Tracing tracing(OpenedJournal opened, Environment environment) {
-        var settings = Binder.get(environment).bindOrCreate("synod.tracing", SynodServerProperties.Tracing.class);
-        var node = Map.of(
-                "service.name", "synod",
-                "service.namespace", opened.plan().clusterId(),
-                "service.instance.id", opened.plan().self().toString(),
-                "service.version", release(environment));
-        return TraceCollector.open(settings, node);
-    }
-
-    @Bean
-    AuditSettings auditSettings(OpenedJournal opened, Environment environment) {
-        var plan = opened.plan();
-        return Binder.get(environment)
-                .bindOrCreate("synod.audit", SynodServerProperties.Audit.class)
-                .settings(
-                        hasDirectory(plan) ? Optional.of(plan.directory()) : Optional.empty(),
-                        environment.containsProperty(ApiSecurityConfiguration.FILE));
-    }
-
-    @Bean
-    ErrorLogLimit errorLogLimit() {
-        return new ErrorLogLimit((LoggerContext) LoggerFactory.getILoggerFactory(), System::nanoTime);
     }
 
     @Bean

@@ -51,7 +51,7 @@ public final class ServerLauncher {
     }
 
     private SpringApplication application(Class<?> mainClass) {
-        var application = new SpringApplication(mainClass, NodeBeans.class);
+        var application = new SpringApplication(mainClass, NodeBeans.class, SharedLogBeans.class, InstanceBeans.class);
         application.addListeners(new AotContext(mainClass));
         application.setBannerMode(Banner.Mode.OFF);
         application.setLogStartupInfo(false);

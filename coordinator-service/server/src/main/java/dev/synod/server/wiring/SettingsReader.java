@@ -13,8 +13,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Checks the settings and registers the {@link NodeConfiguration} bean before Spring creates any other, so that a wrong
- * setting is reported at once.
+ * Checks the settings and registers the {@link NodeConfiguration} or the {@link SharedLogLocation} before Spring
+ * creates any other bean, so that a wrong setting is reported at once.
  */
 final class SettingsReader implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -26,13 +26,23 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         var environment = context.getEnvironment();
-        var plan = read(environment, HostName.ofThisMachine());
+        var properties = checked(environment);
+        var log = SharedLogLocation.of(properties.database());
+        if (log.isPresent()) {
+            SharedLogLocation.refuseSettingsOfNodes(textBinder(environment));
+            context.getBeanFactory().registerSingleton("sharedLog", log.get());
+        } else {
+            context.getBeanFactory().registerSingleton("plan", plan(properties, HostName.ofThisMachine()));
+        }
         moveOperationsAside(environment);
         ManagementSslCheck.refuseIgnored(environment);
-        context.getBeanFactory().registerSingleton("plan", plan);
     }
 
     static NodeConfiguration read(ConfigurableEnvironment environment, String hostName) {
+        return plan(checked(environment), hostName);
+    }
+
+    private static SynodServerProperties checked(ConfigurableEnvironment environment) {
         ServerSettingsCheck.apply(environment, textBinder(environment));
         var binder = textBinder(environment);
         // Spring reads these settings in many places, and some of its errors name neither the setting nor its value.
@@ -44,6 +54,10 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
         var _ = properties.http().settings();
         CallerSettingsCheck.refuseWrong(properties.security(), environment);
         ApiAddress.refuseStrangers(properties.security(), environment);
+        return properties;
+    }
+
+    private static NodeConfiguration plan(SynodServerProperties properties, String hostName) {
         var plan = NodeConfiguration.of(properties, hostName);
         PeerCertificates.refuseStrangers(properties, plan.peers());
         return plan;

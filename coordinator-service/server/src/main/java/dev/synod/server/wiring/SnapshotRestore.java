@@ -37,6 +37,11 @@ public final class SnapshotRestore implements SnapshotTools {
     }
 
     @Override
+    public byte[] take(Log log) throws Refusal {
+        return SharedLogBackup.take(log);
+    }
+
+    @Override
     public void checkReplacement(Path file, byte[] snapshot) throws Refusal {
         var saved = metadata(file);
         if (saved.isEmpty()) {

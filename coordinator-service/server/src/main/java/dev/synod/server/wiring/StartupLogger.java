@@ -27,10 +27,7 @@ final class StartupLogger implements ApplicationListener<ApplicationReadyEvent> 
 
     @Override
     public void onApplicationEvent(ApplicationReadyEvent event) {
-        var server = ((WebServerApplicationContext) event.getApplicationContext()).getWebServer();
-        var environment = event.getApplicationContext().getEnvironment();
-        var url = ApiAddress.scheme(environment) + "://" + ApiAddress.address(environment) + ":"
-                + (server == null ? "none" : server.getPort());
+        var url = url(event);
         LOG.info(
                 "node={} cluster={} api={} peers={} data={}",
                 plan.self(),
@@ -38,9 +35,21 @@ final class StartupLogger implements ApplicationListener<ApplicationReadyEvent> 
                 url,
                 plan.peers().map(Object::toString).orElse("none"),
                 storage());
-        if (System.getProperty(TERMINAL) != null) {
+        if (isOnTerminal()) {
             System.out.println(welcome(url, node.get().ready(), isClusterOfOne()));
         }
+    }
+
+    /** The address of the API. */
+    static String url(ApplicationReadyEvent event) {
+        var server = ((WebServerApplicationContext) event.getApplicationContext()).getWebServer();
+        var environment = event.getApplicationContext().getEnvironment();
+        return ApiAddress.scheme(environment) + "://" + ApiAddress.address(environment) + ":"
+                + (server == null ? "none" : server.getPort());
+    }
+
+    static boolean isOnTerminal() {
+        return System.getProperty(TERMINAL) != null;
     }
 
     private boolean isClusterOfOne() {

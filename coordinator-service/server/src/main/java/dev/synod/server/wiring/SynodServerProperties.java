@@ -20,6 +20,7 @@ public record SynodServerProperties(
         @DefaultValue Peer peer,
         @DefaultValue Consensus consensus,
         @DefaultValue Journal journal,
+        @DefaultValue Database database,
         @DefaultValue Events events,
         @DefaultValue Archive archive,
         @DefaultValue Http http,
@@ -91,6 +92,19 @@ public record SynodServerProperties(
      */
     public record Consensus(
             @DefaultValue("50ms") Duration heartbeat, @DefaultValue("400ms") Duration patience) {}
+
+    /**
+     * The database of applications that use Synod without a cluster. With it, this instance is no node, but shares
+     * their locks, jobs and events.
+     *
+     * @param url the applications' {@code spring.datasource.url}; {@code --database URL} for short. This instance is
+     *     then no node, and serves the log in that database
+     * @param username user of that database
+     * @param password password of {@code username}
+     * @param schema the applications' {@code synod.client.schema}, if they set it
+     */
+    public record Database(
+            @Nullable String url, @Nullable String username, @Nullable String password, @Nullable String schema) {}
 
     /**
      * How many of its newest events a topic keeps. The limits apply to the whole cluster: set them to the same values

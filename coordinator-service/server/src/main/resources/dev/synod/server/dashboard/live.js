@@ -60,8 +60,13 @@ function stop() {
 
 function receive(message) {
   latest = message;
-  showState(message.cluster.president === null ? 'noPresident' : 'live');
-  progress.push({at: Date.now() / 1000, chosen: message.cluster.chosenThrough});
+  const {database, president, chosenThrough} = message.cluster;
+  if (database) {
+    showState(database.obstacle ? 'noDatabase' : 'live');
+  } else {
+    showState(president === null ? 'noPresident' : 'live');
+  }
+  progress.push({at: Date.now() / 1000, chosen: database?.row ?? chosenThrough});
   progress.splice(0, progress.length - KEPT);
   recent.unshift(...message.changes.toReversed());
   recent.length = Math.min(recent.length, 100);
@@ -73,6 +78,7 @@ function showState(state) {
     live: ['Live', 'good'],
     lost: ['This instance does not answer', 'bad', 'This instance does not answer.'],
     noPresident: ['No president', 'bad', 'This instance hears no president.'],
+    noDatabase: ['No database', 'bad', 'This instance does not read the log in its database.'],
     refused: ['Not live', 'muted', 'Live updates were refused.'],
     forbidden: ['Not live', 'muted'],
   }[state];

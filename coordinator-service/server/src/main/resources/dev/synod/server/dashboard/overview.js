@@ -28,7 +28,7 @@ export function show(main, route, api) {
   api.get('/v1/cluster').catch((failure) => replace(nodes, element('p', {class: 'bad'}, failure.message)));
   const unfollow = follow((message) => {
     replace(headline, summary(message.cluster));
-    replace(nodes, members(message.cluster, api));
+    replace(nodes, message.cluster.database ? sharedLog(message.cluster) : members(message.cluster, api));
     replace(changes, recent.length ? eventList(recent.slice(0, CHANGES))
       : element('p', {class: 'muted'}, 'Nothing yet.'));
     chart.update();
@@ -44,7 +44,11 @@ export function show(main, route, api) {
 }
 
 function summary(cluster) {
-  const {president, members} = cluster;
+  const {president, members, database} = cluster;
+  if (database) {
+    return [element('span', {class: `dot ${database.obstacle ? 'bad' : 'good'}`}),
+      database.obstacle ? 'The log in the database is not served' : 'The database keeps the log'];
+  }
   if (president === null) {
     return [element('span', {class: 'dot bad'}), 'No president: nothing can change now'];
   }
@@ -68,6 +72,15 @@ function isVoter(cluster) {
 function isLost(member, cluster) {
   return member.state === 'unreachable'
     || (cluster.president === cluster.self && member.id !== cluster.self && member.lastHeardMillis > SILENT_MILLIS);
+}
+
+function sharedLog({database, memory}) {
+  return [
+    element('h2', {id: 'nodes'}, 'Database'),
+    element('p', {}, database.url),
+    element('p', {class: 'muted'},
+      `${bytes(memory.used)} of ${bytes(memory.limit)} in use · ${number(database.row)} rows written`),
+  ];
 }
 
 function members(cluster, api) {

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
  */
 class ManualTest {
 
+    private static final String MOVE =
+            "client-starter/database/src/test/java/dev/synod/spring/database/MoveToClusterIT.java";
     private static final String PROCESSES = "coordinator-service/processes/src/test/java/dev/synod/server/processes/";
     private static final String TEST_KIT = "client-starter/starter-test/src/test/java/dev/synod/test/";
 
@@ -39,7 +41,8 @@ class ManualTest {
 
     /** Pages whose commands all have a test that runs them. */
     private static final List<String> PAGES = List.of(
-            "README.md", "docs/http.md", "docs/cluster.md", "docs/recovery.md", "docs/tools.md", "docs/guarantees.md");
+            "README.md", "docs/http.md", "docs/cluster.md", "docs/recovery.md", "docs/tools.md", "docs/guarantees.md",
+            "docs/database.md");
 
     /** Who runs each of their commands that is no curl, by file and by what stands there. */
     private static final Map<String, List<String>> RUN_BY = Map.ofEntries(
@@ -85,6 +88,16 @@ class ManualTest {
                     "./synod restore backup.snapshot --data-dir new --cluster-id two --node-id 1"
                             + " --members 1=10.0.0.1:7172",
                     List.of(PROCESSES + "LastingIT.java", "\"restore\"")),
+            entry(
+                    "./synod server --database jdbc:postgresql://db:5432/shop",
+                    List.of(PROCESSES + "SharedLogIT.java", "List.of(\"--database\", url")),
+            entry(
+                    "./synod snapshot --database jdbc:postgresql://db:5432/shop --seal last.snapshot",
+                    List.of(MOVE, "\"--seal\"")),
+            entry(
+                    "./synod restore last.snapshot --data-dir data --cluster-id shop --node-id 1"
+                            + " --members 1=a:7172,2=b:7172,3=c:7172",
+                    List.of(MOVE, "\"restore\"")),
             entry("./synod simulate --runs 20", List.of(".ci/run", "./synod simulate --runs")),
             entry("./synod simulate --seed 7", List.of(".ci/run", "./synod simulate --seed")),
             entry("./synod simulate --soak 10m", List.of(".ci/run", "./synod simulate --soak")));

@@ -49,7 +49,7 @@ final class Words {
 
     /** Here a database commits the commands, and those who apply them are no nodes. */
     private static final List<String> OF_SHARED_LOG =
-            List.of("dev.synod.sharedlog", "dev.synod.server.replica", "dev.synod.spring.database");
+            List.of("dev.synod.sharedlog", "dev.synod.spring.database");
 
     private Words() {}
 
@@ -80,7 +80,7 @@ final class Words {
         if (source.isIn("dev.synod.spring") || source.isIn("dev.synod.test")) { // their transactions are a database's
             table.keySet().removeAll(List.of("commit", "commits", "committed"));
         }
-        if (OF_SHARED_LOG.stream().anyMatch(source::isIn)) {
+        if (OF_SHARED_LOG.stream().anyMatch(source::isIn) || source.text().contains("import dev.synod.sharedlog.")) {
             table.keySet().removeAll(List.of("commit", "commits", "committed", "replica", "replicas"));
         }
         if (source.isIn("dev.synod.paxos")) {

@@ -62,7 +62,8 @@ class ClusterTest {
                         "firstRetained",
                         "observers",
                         "level",
-                        "memory");
+                        "memory",
+                        "database");
         assertThat(cluster.path("memory").path("used").asLong()).isBetween(1L, 1L << 20);
         assertThat(cluster.path("memory").path("limit").asLong()).isEqualTo(64L << 20);
         assertThat(cluster.path("clusterId").asString()).isEqualTo("test");

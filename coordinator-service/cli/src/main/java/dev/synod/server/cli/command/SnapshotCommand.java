@@ -41,7 +41,13 @@ import picocli.CommandLine.Parameters;
             "69:no instance answered",
             "77:the instance refused"
         },
-        footer = {"", "Examples:", "  synod snapshot backup.snapshot", "  synod snapshot --dated --keep 14 /backups"})
+        footer = {
+            "",
+            "Examples:",
+            "  synod snapshot backup.snapshot",
+            "  synod snapshot --dated --keep 14 /backups",
+            "  synod snapshot --database jdbc:postgresql://db:5432/shop --seal last.snapshot"
+        })
 public final class SnapshotCommand extends InstanceCommand {
 
     private static final Duration WITHIN = Duration.ofSeconds(90);
@@ -68,6 +74,19 @@ public final class SnapshotCommand extends InstanceCommand {
             description = "with --dated: then deletes all but the newest COUNT dated backups of this cluster")
     private @Nullable Integer keep;
 
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            description = "reads the state from the database of applications without a cluster, by its JDBC URL, with"
+                    + " SYNOD_DATABASE_USERNAME, SYNOD_DATABASE_PASSWORD and SYNOD_DATABASE_SCHEMA")
+    private @Nullable String database;
+
+    @Option(
+            names = "--seal",
+            description = "with --database: ends its log for good, to move to a cluster. Running applications then wait"
+                    + " for their synod.client.endpoints, so set these first. A repetition gives the same file")
+    private boolean isSealing;
+
     public SnapshotCommand(SnapshotTools backups) {
         this.backups = backups;
     }
@@ -76,6 +95,9 @@ public final class SnapshotCommand extends InstanceCommand {
     public Integer call() throws IOException {
         if (keep != null && (keep < 1 || !isDated)) {
             throw new ParameterException(spec().commandLine(), "--keep needs --dated, and a count of 1 or more");
+        }
+        if (isSealing && database == null) {
+            throw new ParameterException(spec().commandLine(), "--seal needs --database");
         }
         if (isDated) {
             if (!Files.isDirectory(file)) {
@@ -90,24 +112,31 @@ public final class SnapshotCommand extends InstanceCommand {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !Files.isRegularFile(file)) {
             return failed(file + " is not a regular file. Name a file, and copy it from there");
         }
-        var download = instance().download("/v1/cluster/snapshot", WITHIN);
-        if (!download.ok()) {
-            throw download.reply().refusal();
-        }
-        if (!download.digest().equals(Optional.of(download.ownDigest()))) {
-            return failed("the snapshot was damaged on the way (wrong Repr-Digest). Try again");
+        if (isSealing && !Files.isWritable(file.toAbsolutePath().resolveSibling("."))) {
+            return failed(file + " cannot be written, so the log is not sealed. Check its directory");
         }
         try {
-            long through = backups.check(download.bytes());
+            return save(database == null ? download() : backups.take(new SnapshotTools.Log(database, isSealing)));
+        } catch (SnapshotTools.Refusal notTaken) {
+            return failed(String.valueOf(notTaken.getMessage()));
+        }
+    }
+
+    private int save(byte[] snapshot) {
+        if (isSealing) {
+            out().println("The log is sealed, and applications wait for the cluster. Run synod restore for each node.");
+        }
+        try {
+            long through = backups.check(snapshot);
             if (through == 0) {
                 return failed("this instance has no state yet, so nothing was saved. Give --url a voter that has its"
                         + " data; synod status shows them");
             }
-            backups.checkReplacement(file, download.bytes());
-            write(file, download.bytes());
+            backups.checkReplacement(file, snapshot);
+            write(file, snapshot);
             out().println(
-                    "%s: %d bytes, the state through slot %d".formatted(file, download.bytes().length, through));
-            return keep == null ? 0 : deleteOldest(keep, download.bytes());
+                    "%s: %d bytes, the state through slot %d".formatted(file, snapshot.length, through));
+            return keep == null ? 0 : deleteOldest(keep, snapshot);
         } catch (SnapshotTools.Refusal notWhole) {
             return failed(String.valueOf(notWhole.getMessage()));
         } catch (NoSuchFileException missing) {
@@ -115,6 +144,17 @@ public final class SnapshotCommand extends InstanceCommand {
         } catch (IOException unwritable) {
             return failed(file + " cannot be written: " + unwritable);
         }
+    }
+
+    private byte[] download() throws IOException, SnapshotTools.Refusal {
+        var download = instance().download("/v1/cluster/snapshot", WITHIN);
+        if (!download.ok()) {
+            throw download.reply().refusal();
+        }
+        if (!download.digest().equals(Optional.of(download.ownDigest()))) {
+            throw new SnapshotTools.Refusal("the snapshot was damaged on the way (wrong Repr-Digest). Try again");
+        }
+        return download.bytes();
     }
 
     /** A cluster that began again after a loss of its data must not delete the backups that could restore it. */

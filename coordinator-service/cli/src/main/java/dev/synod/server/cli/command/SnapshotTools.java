@@ -8,6 +8,12 @@ public interface SnapshotTools {
     /** Checks that the bytes are a complete snapshot, and returns its last slot. */
     long check(byte[] snapshot) throws Refusal;
 
+    /** Returns a snapshot of the log in a database. */
+    byte[] take(Log log) throws Refusal;
+
+    /** The log in the database with this JDBC URL. */
+    record Log(String url, boolean isToBeSealed) {}
+
     /** Refuses to replace a file with a checked snapshot, if it holds a backup of another cluster or a later one. */
     void checkReplacement(Path file, byte[] snapshot) throws Refusal;
 

@@ -40,6 +40,11 @@ public final class StatusCommand extends PrintingCommand {
         var instance = instance();
         var reply = instance.get("/v1/cluster", WITHIN);
         var cluster = reply.as(Cluster.class);
+        if (cluster.database().isPresent()) {
+            var database = cluster.database().get();
+            print(reply.json(), () -> page(database, cluster));
+            return database.obstacle().isEmpty() ? 0 : ExitCode.FAILED;
+        }
         var health = instance.get("/actuator/health/readiness", WITHIN);
         // Beyond loopback, health is on another port, for probes. Then the exit code depends on whether there is a
         // president.
@@ -48,6 +53,11 @@ public final class StatusCommand extends PrintingCommand {
         var readiness = isElsewhere ? isPresided ? "hears its president" : "no president" : readiness(health);
         print(reply.json(), () -> page(cluster, readiness, terminal()));
         return health.ok() || (isElsewhere && isPresided) ? 0 : ExitCode.FAILED;
+    }
+
+    private static String page(Cluster.Database database, Cluster cluster) {
+        return "database " + database.url() + ": " + database.obstacle().map(why -> "not ready: " + why).orElse("ready")
+                + "\napplied through row " + database.row() + ", position " + cluster.appliedThrough() + "\n";
     }
 
     private static String readiness(HttpReply health) {

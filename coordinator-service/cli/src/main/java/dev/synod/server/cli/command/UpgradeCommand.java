@@ -60,6 +60,9 @@ public final class UpgradeCommand extends PrintingCommand {
     }
 
     static String page(Cluster cluster) {
+        if (cluster.database().isPresent()) {
+            return "The log in the database has feature level " + cluster.level() + ". There are no nodes.\n";
+        }
         var table = new TextTable("NODE", "ROLE", "STATE", "RELEASE", "SUPPORTS LEVEL");
         cluster.members().forEach(member ->
                 table.row(member.id(), member.role(), member.state(), member.release(), member.level()));

@@ -41,9 +41,11 @@ final class InstanceCheck {
     List<Finding> run() {
         try {
             var cluster = instance.get("/v1/cluster", WITHIN).as(Cluster.class);
-            checkQuorum(cluster);
-            checkReleases(cluster);
-            checkMachine(cluster);
+            cluster.database().ifPresentOrElse(this::checkDatabase, () -> {
+                checkQuorum(cluster);
+                checkReleases(cluster);
+                checkMachine(cluster);
+            });
             var problems = instance.get("/v1/problems", WITHIN).as(ProblemList.class);
             problems.problems().forEach(problem -> findings.add(Finding.of(problem)));
         } catch (IOException unanswered) {
@@ -61,6 +63,14 @@ final class InstanceCheck {
                     "Try again in a moment. If it goes on, read why in the last lines of its log."));
         }
         return findings;
+    }
+
+    private void checkDatabase(Cluster.Database database) {
+        if (database.obstacle().isEmpty()) { // or else it is one of its problems
+            findings.add(Finding.ok(
+                    "database",
+                    "The instance reads the log in " + database.url() + ", at row " + database.row() + "."));
+        }
     }
 
     private void checkQuorum(Cluster cluster) {

@@ -7,7 +7,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.node.port.AdminDecision;
 import dev.synod.node.port.AdminRequest;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.NodeClient;
@@ -31,10 +31,10 @@ final class AdminRequests {
     private static final Duration TO_HEAR_OF_IT = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofMillis(5);
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final NodeClient node;
 
-    AdminRequests(ClusterNode coordinator, NodeClient node) {
+    AdminRequests(ClusterAdministration coordinator, NodeClient node) {
         this.coordinator = coordinator;
         this.node = node;
     }

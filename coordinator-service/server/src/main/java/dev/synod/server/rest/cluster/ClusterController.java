@@ -6,7 +6,7 @@ import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.Waits;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.AdminRequest;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.node.port.Snapshot;
 import dev.synod.paxos.NodeId;
@@ -44,7 +44,7 @@ class ClusterController {
     /** A large state takes seconds to write. The node's loop does not wait for it. */
     private static final long SNAPSHOT_SECONDS = 60;
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final ClusterSettings settings;
     private final NodeClient node;
     private final LockService locks;
@@ -52,7 +52,7 @@ class ClusterController {
     private final AdminRequests admin;
 
     ClusterController(
-            ClusterNode coordinator,
+            ClusterAdministration coordinator,
             ClusterSettings settings,
             NodeClient node,
             LockService locks,

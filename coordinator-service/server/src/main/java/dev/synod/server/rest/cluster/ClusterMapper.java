@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** Converts a node's status into the API's records. */
 record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
@@ -45,7 +46,8 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
                 standing.storage().firstRetained().number(),
                 standing.readers(),
                 standing.membership().governing().level(),
-                new Cluster.Memory(memory.used(), memory.limit()));
+                new Cluster.Memory(memory.used(), memory.limit()),
+                facts.database().map(Supplier::get));
     }
 
     Members members() {
@@ -54,7 +56,7 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
         var members = new ArrayList<Members.Member>();
         configured().forEach((node, member) -> members.add(new Members.Member(
                 node.number(), address(node), role(node), states.getOrDefault(node.number(), UNREACHABLE))));
-        return new Members(members, changes());
+        return new Members(members, facts.database().isPresent() ? List.of() : changes());
     }
 
     boolean isMember(NodeId node) {
@@ -71,7 +73,7 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
     }
 
     private Map<NodeId, Member> configured() {
-        return standing.membership().configuration().members();
+        return facts.database().isPresent() ? Map.of() : standing.membership().configuration().members();
     }
 
     private List<Members.Change> changes() {
@@ -93,6 +95,9 @@ record ClusterMapper(ClusterSettings facts, NodeStatus standing) {
     }
 
     private List<Cluster.Member> nodes() {
+        if (facts.database().isPresent()) {
+            return List.of();
+        }
         List<Cluster.Member> nodes = new ArrayList<>();
         nodes.add(self());
         standing.peers().forEach(peer -> nodes.add(peer(peer)));

@@ -4,7 +4,7 @@ import dev.synod.api.event.ClusterChanges;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.event.EventSize;
 import dev.synod.coordination.name.Position;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ClientConnection;
 import dev.synod.server.rest.http.MediaTypes;
@@ -41,7 +41,7 @@ class ClusterStreamController {
     private static final int CHANGES_AT_ONCE = 10;
     private static final long EVERY_MILLIS = 1_000;
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final ClusterSettings settings;
     private final EventService events;
     private final NodeClient node;
@@ -51,7 +51,7 @@ class ClusterStreamController {
     private final JsonMapper mapper;
 
     ClusterStreamController(
-            ClusterNode coordinator,
+            ClusterAdministration coordinator,
             ClusterSettings settings,
             EventService events,
             NodeClient node,

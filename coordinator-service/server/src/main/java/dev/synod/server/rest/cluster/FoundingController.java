@@ -5,7 +5,7 @@ import dev.synod.api.Members;
 import dev.synod.api.ProblemType;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.AdminDecision;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.ApiOperation;
@@ -28,11 +28,11 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/cluster/founding")
 class FoundingController {
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final ClusterSettings settings;
     private final AdminRequests admin;
 
-    FoundingController(ClusterNode coordinator, ClusterSettings settings, NodeClient node) {
+    FoundingController(ClusterAdministration coordinator, ClusterSettings settings, NodeClient node) {
         this.coordinator = coordinator;
         this.settings = settings;
         admin = new AdminRequests(coordinator, node);

@@ -5,7 +5,7 @@ import dev.synod.api.Members;
 import dev.synod.api.ProblemType;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.AdminRequest;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.node.port.NodeStatus;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.AcceptsParameters;
@@ -38,14 +38,14 @@ class MemberController {
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+):([0-9]{1,5})");
     private static final int LONGEST_ADDRESS = 300;
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final ClusterSettings settings;
     private final NodeClient node;
     private final RequestContexts contexts;
     private final AdminRequests admin;
 
     MemberController(
-            ClusterNode coordinator, ClusterSettings settings, NodeClient node, RequestContexts contexts) {
+            ClusterAdministration coordinator, ClusterSettings settings, NodeClient node, RequestContexts contexts) {
         this.coordinator = coordinator;
         this.settings = settings;
         this.node = node;

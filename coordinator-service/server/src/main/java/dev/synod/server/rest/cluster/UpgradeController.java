@@ -5,7 +5,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.UpgradeRequest;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.AdminRequest;
-import dev.synod.node.port.ClusterNode;
+import dev.synod.node.port.ClusterAdministration;
 import dev.synod.paxos.NodeId;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.RequestContexts;
@@ -27,12 +27,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/v1/cluster/upgrade")
 class UpgradeController {
 
-    private final ClusterNode coordinator;
+    private final ClusterAdministration coordinator;
     private final NodeClient node;
     private final RequestContexts contexts;
     private final AdminRequests admin;
 
-    UpgradeController(ClusterNode coordinator, NodeClient node, RequestContexts contexts) {
+    UpgradeController(ClusterAdministration coordinator, NodeClient node, RequestContexts contexts) {
         this.coordinator = coordinator;
         this.node = node;
         this.contexts = contexts;

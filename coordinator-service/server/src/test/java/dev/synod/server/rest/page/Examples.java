@@ -387,6 +387,7 @@ final class Examples {
                 1,
                 0,
                 1,
-                new Cluster.Memory(1_300_000, 67_108_864));
+                new Cluster.Memory(1_300_000, 67_108_864),
+                Optional.empty());
     }
 }
