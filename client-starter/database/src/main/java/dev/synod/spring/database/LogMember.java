@@ -12,13 +12,10 @@ import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.DatabaseMode;
 import dev.synod.spring.boot.InvalidSettingException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 
 /** This process as one of those that apply the log in the database. */
 final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
@@ -34,14 +31,18 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
     private volatile Optional<SessionKeeper> session = Optional.empty();
     private volatile boolean isSealed;
 
-    LogMember(LogDatabase database, DatabaseKind kind, ReplicaSettings settings, Binder properties) {
+    /** @param hasEndpoints whether a setting, a container or a bean names a cluster */
+    LogMember(
+            LogDatabase database,
+            DatabaseKind kind,
+            ReplicaSettings settings,
+            boolean hasEndpoints,
+            boolean isModeSet) {
         this.database = database;
         this.kind = kind;
         this.settings = settings;
-        hasEndpoints = !properties.bind("synod.client.endpoints", Bindable.listOf(String.class))
-                .orElseGet(List::of)
-                .isEmpty();
-        isModeSet = properties.bind("synod.client.mode", String.class).isBound();
+        this.hasEndpoints = hasEndpoints;
+        this.isModeSet = isModeSet;
     }
 
     @Override
@@ -83,8 +84,9 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
         }
         if (mayMeanCluster) {
             throw new InvalidSettingException(
-                    "synod.client.endpoints names a cluster, but with synod-spring-boot-starter-database this instance"
-                            + " would use its database, and share no lock with those that use the cluster",
+                    "synod.client.endpoints or a container names a cluster, but with"
+                            + " synod-spring-boot-starter-database this instance would use its database, and share no"
+                            + " lock with those that use the cluster",
                     "Set synod.client.mode=sidecar for the cluster, or synod.client.mode=database.");
         }
     }

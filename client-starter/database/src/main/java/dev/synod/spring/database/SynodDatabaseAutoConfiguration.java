@@ -5,6 +5,7 @@ import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
+import dev.synod.spring.boot.SynodConnectionDetails;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.fence.TableSchema;
 import java.time.Duration;
@@ -14,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
@@ -35,11 +39,14 @@ import org.springframework.core.Ordered;
 @ImportRuntimeHints(SynodDatabaseAutoConfiguration.Hints.class)
 public final class SynodDatabaseAutoConfiguration {
 
+    private static final String STARTERS_CLIENT = "synodClient";
+    private static final String LOG_TABLE = "synod_log";
     private static final long SHORTEST_TIMEOUT_MILLIS = 3_000;
     private static final long LONGEST_TIMEOUT_MILLIS = 5_000;
 
     /** After the application's migrations, which may create the tables, or need an empty schema. */
     @Bean
+    @ConditionalOnBean(name = STARTERS_CLIENT)
     @Lazy(false)
     @DependsOnDatabaseInitialization
     LogMember synodLogMember(
@@ -62,12 +69,32 @@ public final class SynodDatabaseAutoConfiguration {
                                 + " false). It needs three connections."));
         // A renewal that gets no answer must leave time for another, over a new connection.
         var timeout = Math.clamp(settings.ttl().toMillis() / 3, SHORTEST_TIMEOUT_MILLIS, LONGEST_TIMEOUT_MILLIS);
-        var schema = TableSchema.of("synod_log", source, environment).name();
+        var schema = TableSchema.of(LOG_TABLE, source, environment).name();
         var where = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
         var kind = DatabaseKind.of(source);
         var log = new SynodTables(where, primary, environment, context).createAsAllowed(kind);
         var loop = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
-        return new LogMember(log, kind, loop, Binder.get(environment));
+        var binder = Binder.get(environment);
+        boolean hasEndpoints = binder.bind("synod.client.endpoints", Bindable.listOf(String.class)).isBound()
+                || context.getBeanProvider(SynodConnectionDetails.class).stream()
+                        .anyMatch(details -> !details.endpoints().equals(settings.addresses()));
+        return new LogMember(log, kind, loop, hasEndpoints, binder.bind("synod.client.mode", String.class).isBound());
+    }
+
+    /** A test has replaced the client, as {@code @SynodTest} does. It needs the other tables, if it has a database. */
+    @Bean
+    @ConditionalOnMissingBean(name = STARTERS_CLIENT)
+    @Lazy(false)
+    @DependsOnDatabaseInitialization
+    InitializingBean synodTablesOfTests(ObjectProvider<DataSource> all, ApplicationContext context) {
+        return () -> all.ifUnique(source -> {
+            var settings = context.getEnvironment();
+            var log = new LogDatabase(
+                    OwnConnections.like(source).orElseGet(() -> source::getConnection),
+                    TableSchema.of(LOG_TABLE, source, settings).name(),
+                    Duration.ofMillis(LONGEST_TIMEOUT_MILLIS));
+            new SynodTables(log, Optional.of(source), settings, context).createAsAllowed(DatabaseKind.of(source));
+        });
     }
 
     /** What a native image needs by name. */

@@ -28,8 +28,7 @@ class DatabaseFailoverTest {
 
     private static final Duration WAIT = Duration.ofSeconds(60);
 
-    /** Three times the TTL. {@code -Doutage=120} tries two minutes. */
-    private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("outage", 30));
+    private static final Duration OUTAGE = Duration.ofMinutes(2);
 
     @Test
     void afterAStandbyIsPromotedTokensGrowAndTheOldHolderIsRejected(@TempDir Path directory) throws IOException {
