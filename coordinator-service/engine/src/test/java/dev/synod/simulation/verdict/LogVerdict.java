@@ -1,5 +1,6 @@
 package dev.synod.simulation.verdict;
 
+import dev.synod.coordination.Command;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
@@ -65,9 +66,20 @@ public final class LogVerdict {
     public void checkDespiteLosses(Predicate<Position> isLost) {
         new ReplayChecker(operations.stream()
                         .filter(operation -> operation.fate() != Fate.DONE || !isLost.test(operation.position()))
+                        .filter(operation -> !knewOfLostEvents(operation))
                         .toList())
                 .check(chronicle);
         new TokenChecker().check(operations.stream().filter(LogVerdict::isGrant).toList());
+    }
+
+    /** The Lamport time in such a command's context is lowered when it is applied. */
+    private boolean knewOfLostEvents(Operation operation) {
+        return operation.fate() == Fate.DONE
+                && operation.question() instanceof Operation.Question.Does(Command.WithContext asked, var knowing)
+                && chronicle.at(operation.position()).flatMap(Chronicle.Entry::command).orElse(null)
+                        instanceof Command.WithContext applied
+                && applied.command().equals(asked.command())
+                && applied.context().lamport().time() < asked.context().lamport().time();
     }
 
     private static boolean isGrant(Operation operation) {
