@@ -66,6 +66,11 @@ final class PeerConnections {
         return true;
     }
 
+    boolean isOpen(NodeId to) {
+        PeerConnection connection = connections.get(to);
+        return connection != null && connection.isOpen();
+    }
+
     /** Any thread may call this. */
     long queuedDecreeBytes(NodeId to) {
         PeerConnection connection = connections.get(to);

@@ -203,6 +203,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
         return connections.unreached();
     }
 
+    /** Whether this node has a connection with that member, whichever of them has opened it. */
+    public boolean isConnected(NodeId member) {
+        return connections.isOpen(member) || peerServer.members().contains(member);
+    }
+
     /** The members that have lately run as two processes; this node too, if a peer has said so. */
     public List<NodeId> duplicates() {
         return transport.duplicates().nodes();

@@ -190,8 +190,8 @@ class NodeBeans {
     }
 
     @Bean("vote")
-    VotingHealth votingHealth(Node node) {
-        return new VotingHealth(node::status);
+    VotingHealth votingHealth(Node node, PeerTransport peers, NodeClock clock) {
+        return new VotingHealth(node::status, peers::isConnected, clock);
     }
 
     @Bean

@@ -99,6 +99,10 @@ final class PeerTransport implements Transport, AutoCloseable {
         return tcp.map(TcpTransport::unreached).orElseGet(List::of);
     }
 
+    boolean isConnected(NodeId member) {
+        return tcp.filter(transport -> transport.isConnected(member)).isPresent();
+    }
+
     List<NodeId> duplicates() {
         return tcp.map(TcpTransport::duplicates).orElseGet(List::of);
     }

@@ -14,10 +14,13 @@ import dev.synod.paxos.Slot;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -67,13 +70,43 @@ class StandingTest {
 
         @Test
         void countsAsAVoterOnlyWhileItVotes() {
-            assertThat(new VotingHealth(() -> FOLLOWING).health().getStatus()).isEqualTo(Status.UP);
+            assertThat(voting(FOLLOWING, _ -> true).health().getStatus()).isEqualTo(Status.UP);
             assertThat(List.of(
                             keeping(FOLLOWING, true, false),
                             membership(FOLLOWING, FOUNDERS, false),
                             membership(FOLLOWING, FOUNDERS.without(SELF), true)))
-                    .allSatisfy(status -> assertThat(new VotingHealth(() -> status).health().getStatus())
+                    .allSatisfy(status -> assertThat(voting(status, _ -> true).health().getStatus())
                             .isEqualTo(Status.OUT_OF_SERVICE));
+        }
+
+        @Test
+        void afterItsStartCountsWhenItHasMetTheOtherVotersAndAlsoIfOneStopsThen() {
+            var connected = new HashSet<>(Set.of(new NodeId(1)));
+            var health = voting(FOLLOWING, connected::contains);
+            assertThat(health.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+
+            connected.add(new NodeId(3));
+            assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+
+            connected.remove(new NodeId(3));
+            assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+        }
+
+        @Test
+        void besideAVoterThatIsDownCountsAtOnceAsPresidentAndElseAfterNamesHaveExpired() {
+            var presiding = standing(NodeStatus.Role.PRESIDING, Optional.of(SELF), true);
+            assertThat(voting(presiding, _ -> false).health().getStatus()).isEqualTo(Status.UP);
+
+            var now = new AtomicReference<>(Duration.ZERO);
+            var following = new VotingHealth(() -> FOLLOWING, new NodeId(1)::equals, at(now::get));
+            now.set(Duration.ofSeconds(35));
+            assertThat(following.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+            now.set(Duration.ofSeconds(41));
+            assertThat(following.health().getStatus()).isEqualTo(Status.UP);
+        }
+
+        private VotingHealth voting(NodeStatus status, Predicate<NodeId> connected) {
+            return new VotingHealth(() -> status, connected, at(Duration.ZERO));
         }
 
         @Test
@@ -113,10 +146,14 @@ class StandingTest {
         }
 
         private NodeClock at(Duration sinceTheLastTurn) {
+            return at(() -> sinceTheLastTurn);
+        }
+
+        private NodeClock at(Supplier<Duration> sinceTheLastTurn) {
             return new NodeClock() {
                 @Override
                 public long nanos() {
-                    return FOLLOWING.lastTurnNanos() + sinceTheLastTurn.toNanos();
+                    return FOLLOWING.lastTurnNanos() + sinceTheLastTurn.get().toNanos();
                 }
 
                 @Override
