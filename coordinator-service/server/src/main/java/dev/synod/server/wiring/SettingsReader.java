@@ -27,7 +27,7 @@ final class SettingsReader implements ApplicationContextInitializer<Configurable
     public void initialize(ConfigurableApplicationContext context) {
         var environment = context.getEnvironment();
         var properties = checked(environment);
-        var log = SharedLogLocation.of(properties.database());
+        var log = SharedLogLocation.ofServer(properties);
         if (log.isPresent()) {
             SharedLogLocation.refuseSettingsOfNodes(textBinder(environment));
             context.getBeanFactory().registerSingleton("sharedLog", log.get());

@@ -44,14 +44,23 @@ final class SharedLogLocation {
         return !environment.getProperty(URL, "").isBlank();
     }
 
+    /** Empty for a node. One with members may be started where the variables for the seal are still set. */
+    static Optional<SharedLogLocation> ofServer(SynodServerProperties properties) {
+        var settings = properties.database();
+        var location = of(settings);
+        if (location.isEmpty()
+                && properties.cluster().members() == null
+                && (settings.username() != null || settings.schema() != null)) {
+            throw new InvalidServerSettingException("synod.database.username or .schema is set, but not " + URL
+                    + ". Name the database with --database URL, or remove them");
+        }
+        return location;
+    }
+
     /** Empty if the settings name no database. */
     static Optional<SharedLogLocation> of(SynodServerProperties.Database settings) {
         var url = settings.url();
         if (url == null || url.isBlank()) {
-            if (settings.username() != null || settings.schema() != null) {
-                throw new InvalidServerSettingException("synod.database.username or .schema is set, but not " + URL
-                        + ". Name the database with --database URL, or remove them");
-            }
             return Optional.empty();
         }
         if (Stream.of(POSTGRESQL, MYSQL, MARIADB, H2).noneMatch(url::startsWith) || url.startsWith(H2 + "mem:")) {
