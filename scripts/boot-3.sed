@@ -32,6 +32,9 @@ s/context\(::\|\.\)restart\b/context\1start/
 s/resilience\.annotation\.Retryable/retry.annotation.Retryable/
 s/sendRedirect(\(".*"\), 303)/sendRedirect(\1)/
 
+# Spring 7 defines a shared EntityManager by itself.
+/AutoConfigurations\.of(/s/HibernateJpaAutoConfiguration\.class/&, org.springframework.data.jpa.repository.support.EntityManagerBeanDefinitionRegistrarPostProcessor.class/
+
 # Tests of what only Spring 7 has: its own retries, and locks with a time to live. Then of Spring Boot 4's modules.
 /^import .*\(\.resilience\.\|locks\.DistributedLock\)\|@EnableResilientMethods\|@Retryable(delay/d
 /void \(aRunCannotBeRetried\|renewingStartsTheTimeToLiveAgain\|aTimeToLiveEndsBothLocks\)(/,/^    }/b skip
