@@ -35,10 +35,11 @@ s/sendRedirect(\(".*"\), 303)/sendRedirect(\1)/
 # Spring 7 defines a shared EntityManager by itself.
 /AutoConfigurations\.of(/s/HibernateJpaAutoConfiguration\.class/&, org.springframework.data.jpa.repository.support.EntityManagerBeanDefinitionRegistrarPostProcessor.class/
 
-# Tests of what only Spring 7 has: its own retries, and locks with a time to live. Then of Spring Boot 4's modules.
+# Tests of what only Spring 7 has: its own retries, and locks with a time to live. Then of Spring Boot 4's modules
+# and its Jackson 3.
 /^import .*\(\.resilience\.\|locks\.DistributedLock\)\|@EnableResilientMethods\|@Retryable(delay/d
 /void \(aRunCannotBeRetried\|renewingStartsTheTimeToLiveAgain\|aTimeToLiveEndsBothLocks\)(/,/^    }/b skip
-/void \(aLibraryMayBeAbsent\|oneWithJackson2KeepsIt\)(/,/^    }/b skip
+/void \(aLibraryMayBeAbsent\|oneWithJackson2KeepsIt\|aListenerReadsWhatItsApplicationWrites\)(/,/^    }/b skip
 b
 :skip
 /^    void /s/{$/{ org.junit.jupiter.api.Assumptions.abort("needs Spring Boot 4");/

@@ -1,6 +1,7 @@
 package dev.synod.test;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportSelector;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -18,9 +19,10 @@ final class SynodInSlices extends AutoConfigurationImportSelector {
         return true;
     }
 
+    /** There is no annotation with exclusions of its own. Spring Boot 3.5 does not take null for that. */
     @Override
-    protected @Nullable AnnotationAttributes getAttributes(AnnotationMetadata importing) {
-        return null;
+    protected AnnotationAttributes getAttributes(AnnotationMetadata importing) {
+        return new AnnotationAttributes(Map.of("exclude", new String[0], "excludeName", new String[0]));
     }
 
     @Override
