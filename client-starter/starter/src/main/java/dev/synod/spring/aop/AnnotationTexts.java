@@ -30,8 +30,12 @@ public final class AnnotationTexts {
 
     private final ConfigurableBeanFactory beans;
 
+    /** Its accessors remember what they have found by reflection, so all calls use the same ones. */
+    private final StandardEvaluationContext shared;
+
     public AnnotationTexts(ConfigurableBeanFactory beans) {
         this.beans = beans;
+        shared = ofSpring(beans);
     }
 
     /** Resolves a text that does not depend on a call. Null becomes an empty text. */
@@ -142,6 +146,12 @@ public final class AnnotationTexts {
 
     /** A context with the same beans, settings and types as in Spring's own annotations; variables can be added. */
     StandardEvaluationContext context() {
+        var context = new StandardEvaluationContext(shared.getRootObject().getValue());
+        shared.applyDelegatesTo(context);
+        return context;
+    }
+
+    private static StandardEvaluationContext ofSpring(ConfigurableBeanFactory beans) {
         var context = new StandardEvaluationContext(new BeanExpressionContext(beans, null));
         context.addPropertyAccessor(new BeanExpressionContextAccessor());
         context.addPropertyAccessor(new BeanFactoryAccessor());
