@@ -17,15 +17,18 @@ soft=-XX:SoftRefLRUPolicyMSPerMB=10
 # glibc would keep what the compilers no longer need. With another C library, the JVM warns of this option.
 trim=-XX:TrimNativeHeapInterval=10000
 
+# Netty would record a stack trace for a share of its buffers, to report leaks.
+unchecked=-Dio.netty.leakDetection.level=disabled
+
 # The collector shall let the heap grow instead of marking all the time. Most objects that are alive at a collection are
 # events and decrees, which survive many: so it copies them only once. A node keeps its classes anyway, and to look for
 # unused ones would stop it.
 voter='-XX:+UseG1GC -XX:MaxGCPauseMillis=100 -XX:G1ReservePercent=30 -XX:-G1UseAdaptiveIHOP'
 voter="$voter -XX:InitiatingHeapOccupancyPercent=60 -XX:MaxTenuringThreshold=0 -XX:-ClassUnloadingWithConcurrentMark"
-voter="$voter $soft $inlining"
+voter="$voter $soft $inlining $unchecked"
 
 # For sidecars and small voters.
-small="$quick -Xms16m -XX:MaxNewSize=16m $trim $soft"
+small="$quick -Xms16m -XX:MaxNewSize=16m $trim $soft $unchecked"
 
 # With a cache's profiles, a JDK 25 optimizes methods that only the start needs, and postpones those that its short
 # training seldom called. A method that is due while the optimizing compiler is busy would lose its turn, too. Later
