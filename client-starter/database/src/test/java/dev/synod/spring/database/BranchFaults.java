@@ -32,7 +32,7 @@ final class BranchFaults {
         this.logs = logs;
     }
 
-    /** Of each three faults, one is a kill, one a pause that is longer than the TTL, and one a shorter pause. */
+    /** Of each five faults, one is a kill. Two are pauses longer than the TTL, and two are shorter ones. */
     static void run(String name, int faults) throws IOException {
         var run = new BranchFaults(Files.createDirectories(Path.of("target", "branches", name)));
         try {
@@ -57,7 +57,7 @@ final class BranchFaults {
         int newest = 0;
         for (int fault = 0; fault < faults; fault++) {
             awaitWork();
-            if (fault % 3 == 0) {
+            if (fault % 5 == 0) {
                 branches.get(newest).ask("ready");
                 newest = random.nextInt(3);
                 branches.get(newest).close();
@@ -66,7 +66,7 @@ final class BranchFaults {
                 long ttl = BranchProcess.TTL.toMillis();
                 var paused = branches.get((newest + 1 + random.nextInt(2)) % 3);
                 paused.signal("STOP");
-                pass(Duration.ofMillis(fault % 3 == 1 ? ttl + random.nextLong(ttl / 2) : random.nextLong(ttl / 2)));
+                pass(Duration.ofMillis((fault % 5 <= 2 ? ttl : 0) + random.nextLong(ttl / 2)));
                 paused.signal("CONT");
             }
         }

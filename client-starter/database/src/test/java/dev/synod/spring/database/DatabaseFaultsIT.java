@@ -10,6 +10,6 @@ class DatabaseFaultsIT {
 
     @Test
     void theBooksAreRightAfterKillsAndPauses() throws IOException {
-        BranchFaults.run("faults", 9);
+        BranchFaults.run("faults", 10);
     }
 }
