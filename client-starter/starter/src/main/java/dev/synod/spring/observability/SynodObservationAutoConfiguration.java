@@ -51,7 +51,7 @@ public final class SynodObservationAutoConfiguration {
             return new Observations(
                     SingletonSupplier.of(registry::getObject),
                     SingletonSupplier.ofNullable(convention::getIfAvailable),
-                    session::getObject);
+                    SingletonSupplier.of(session::getObject));
         }
 
         @Bean
