@@ -20,7 +20,7 @@ import picocli.CommandLine.Unmatched;
                     + "its data in ./synod-data.",
             "",
             "With --database URL it is no node, but serves the dashboard and the API for applications that have only"
-                    + " their database: docs/database.md. Also set SYNOD_DATABASE_USERNAME and _PASSWORD.",
+                    + " their database: docs/database.md. Also set SYNOD_SHAREDLOG_USERNAME and _PASSWORD.",
             "",
             "Settings, which may also be environment variables (SYNOD_NODE_ID=1):",
             "  --synod.node.id=1              id of this node; its data directory belongs to this id for good",
@@ -75,7 +75,7 @@ final class ServerCommand implements Callable<Integer> {
             boolean hasValueNext = argument.equals(DATABASE) && !rest.isEmpty() && !rest.element().startsWith("--");
             var joined = hasValueNext ? DATABASE + "=" + rest.remove() : argument;
             // An empty URL stays as it is, and is refused: it must not start a cluster of one.
-            spelled.add(joined.replaceFirst("^" + DATABASE + "=(?=\\s*\\S)", "--synod.database.url="));
+            spelled.add(joined.replaceFirst("^" + DATABASE + "=(?=\\s*\\S)", "--synod.shared-log.url="));
         }
         return spelled.toArray(String[]::new);
     }

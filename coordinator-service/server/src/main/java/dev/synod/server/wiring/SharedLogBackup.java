@@ -33,14 +33,14 @@ final class SharedLogBackup {
 
     private static SharedLogLocation locate(String url) throws SnapshotTools.Refusal {
         var given = Binder.get(new StandardEnvironment())
-                .bindOrCreate("synod.database", SynodServerProperties.Database.class);
+                .bindOrCreate("synod.shared-log", SynodServerProperties.Database.class);
         try {
             var location = SharedLogLocation.of(
                             new SynodServerProperties.Database(url, given.username(), given.password(), given.schema()))
                     .orElseThrow(() -> new InvalidServerSettingException("--database is empty. Write a JDBC URL"));
             if (!location.check()) {
                 throw new SnapshotTools.Refusal("no application has used the log in " + location + ", so nothing was"
-                        + " saved. Check the URL, and SYNOD_DATABASE_SCHEMA");
+                        + " saved. Check the URL, and SYNOD_SHAREDLOG_SCHEMA");
             }
             return location;
         } catch (InvalidServerSettingException wrong) {

@@ -19,10 +19,10 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** The database of applications that have no cluster, as the settings {@code synod.database.*} name it. */
+/** The database of applications that have no cluster, as the settings {@code synod.shared-log.*} name it. */
 final class SharedLogLocation {
 
-    static final String URL = "synod.database.url";
+    static final String URL = "synod.shared-log.url";
 
     private static final String POSTGRESQL = "jdbc:postgresql:";
     private static final String MYSQL = "jdbc:mysql:";
@@ -46,12 +46,12 @@ final class SharedLogLocation {
 
     /** Empty for a node. One with members may be started where the variables for the seal are still set. */
     static Optional<SharedLogLocation> ofServer(SynodServerProperties properties) {
-        var settings = properties.database();
+        var settings = properties.sharedLog();
         var location = of(settings);
         if (location.isEmpty()
                 && properties.cluster().members() == null
                 && (settings.username() != null || settings.schema() != null)) {
-            throw new InvalidServerSettingException("synod.database.username or .schema is set, but not " + URL
+            throw new InvalidServerSettingException("synod.shared-log.username or .schema is set, but not " + URL
                     + ". Name the database with --database URL, or remove them");
         }
         return location;
@@ -116,7 +116,7 @@ final class SharedLogLocation {
             throw new InvalidServerSettingException(this + ": " + unusable.getMessage() + ". " + unusable.remedy());
         } catch (LogStoreException failed) {
             throw new InvalidServerSettingException(this + ": " + failed.getMessage() + ". Check that it runs, its URL,"
-                    + " and SYNOD_DATABASE_USERNAME and SYNOD_DATABASE_PASSWORD");
+                    + " and SYNOD_SHAREDLOG_USERNAME and SYNOD_SHAREDLOG_PASSWORD");
         }
     }
 

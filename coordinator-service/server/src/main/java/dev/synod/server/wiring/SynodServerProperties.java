@@ -20,7 +20,7 @@ public record SynodServerProperties(
         @DefaultValue Peer peer,
         @DefaultValue Consensus consensus,
         @DefaultValue Journal journal,
-        @DefaultValue Database database,
+        @DefaultValue Database sharedLog,
         @DefaultValue Events events,
         @DefaultValue Archive archive,
         @DefaultValue Http http,

@@ -18,14 +18,14 @@ class SharedLogLocationTest {
 
     @Test
     void aForgottenUrlStartsNoClusterOfOne() {
-        var settings = settings(Map.of("synod.database.username", "ada"));
+        var settings = settings(Map.of("synod.shared-log.username", "ada"));
 
         assertThatThrownBy(() -> SharedLogLocation.ofServer(settings)).hasMessageContaining("--database URL");
     }
 
     @Test
     void aRestoredNodeStartsFromTheShellThatHasSealedTheLog() {
-        var settings = settings(Map.of("synod.database.username", "ada", "synod.cluster.members", "1=a:7172"));
+        var settings = settings(Map.of("synod.shared-log.username", "ada", "synod.cluster.members", "1=a:7172"));
 
         assertThat(SharedLogLocation.ofServer(settings)).isEmpty();
     }

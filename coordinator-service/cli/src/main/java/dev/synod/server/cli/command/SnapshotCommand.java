@@ -78,7 +78,7 @@ public final class SnapshotCommand extends InstanceCommand {
             names = "--database",
             paramLabel = "URL",
             description = "reads the state from the database of applications without a cluster, by its JDBC URL, with"
-                    + " SYNOD_DATABASE_USERNAME, SYNOD_DATABASE_PASSWORD and SYNOD_DATABASE_SCHEMA")
+                    + " SYNOD_SHAREDLOG_USERNAME, SYNOD_SHAREDLOG_PASSWORD and SYNOD_SHAREDLOG_SCHEMA")
     private @Nullable String database;
 
     @Option(
