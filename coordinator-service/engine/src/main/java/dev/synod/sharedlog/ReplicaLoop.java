@@ -23,6 +23,7 @@ public final class ReplicaLoop implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Replica.class.getName());
 
     private static final long WATCH_MILLIS = 200;
+    private static final long GATHERING_NANOS = 150_000;
 
     private final ReplicaSettings settings;
     private final Supplier<? extends LogStore> stores;
@@ -66,7 +67,7 @@ public final class ReplicaLoop implements AutoCloseable {
     private void run() {
         try (var store = stores.get()) {
             while (!closing) {
-                replica.nextCall().ifPresentOrElse(call -> call.apply(store).run(), this::sleep);
+                replica.nextCall().ifPresentOrElse(call -> gatherAfter(call.apply(store)), this::sleep);
             }
             replica.stop("it has been closed");
         } catch (RuntimeException | Error failure) {
@@ -74,6 +75,20 @@ public final class ReplicaLoop implements AutoCloseable {
             replica.stop("it has stopped because of " + failure + ". Read its log, and restart it");
         } finally {
             background.shutdown();
+        }
+    }
+
+    /**
+     * Rows are committed one after the other, so each should be full. If requests wait already, the callers that this
+     * result answers get a moment to join them. A lone caller finds none waiting.
+     */
+    private void gatherAfter(Runnable result) {
+        result.run();
+        long end = System.nanoTime() + GATHERING_NANOS;
+        if (replica.dueNanos() - end < 0) {
+            for (long left = GATHERING_NANOS; left > 0; left = end - System.nanoTime()) {
+                LockSupport.parkNanos(this, left);
+            }
         }
     }
 
