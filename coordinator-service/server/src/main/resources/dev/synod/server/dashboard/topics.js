@@ -44,8 +44,10 @@ function one(main, route, api) {
     isReading = true;
     try {
       const {consumers} = await api.get(`/v1${api.path('topics', route.name, 'consumers')}?consistency=local`);
-      replace(listeners, element('h2', {}, 'Listeners'), listenerTable(consumers, api), element('h2', {}, 'Events'));
       listeners.hidden = consumers.length === 0;
+      if (!listeners.hidden) {
+        replace(listeners, element('h2', {}, 'Listeners'), listenerTable(consumers, api), element('h2', {}, 'Events'));
+      }
       const query = new URLSearchParams({prefix: route.name, limit: 1, consistency: 'local'});
       const {topics} = await api.get(`/v1/topics?${query}`);
       const topic = topics.find((found) => found.topic === route.name) ?? {firstSequence: 1, lastSequence: 0};
