@@ -8,6 +8,8 @@ s:>spring-boot-starter-micrometer-metrics<:>spring-boot-starter-actuator<:
 s:>spring-boot-health<:>spring-boot-actuator<:
 s:>spring-boot-webclient<:>spring-boot<:
 s:>spring-boot-kafka</artifactId>:>spring-boot-autoconfigure</artifactId></dependency><dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>:
+# Those that became a part of Spring Boot itself cannot be absent.
+s/with(Set.of()), optional())/with(Set.of()), Set.of("reactor-core", "shedlock-core", "spring-jdbc"))/
 
 # Classes that have moved.
 s/boot\.health\.actuate\.endpoint\./boot.actuate.health./

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -84,6 +85,7 @@ class RoundTripsTest {
     void aLockedMethodAsksOnceForItsLockAndOnceToGiveItBack() {
         var address = "http://127.0.0.1:" + coordinator.getAddress().getPort();
         try (var application = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
                 .properties("synod.client.endpoints=" + address)
                 .run()) {
             var ledger = application.getBean(Ledger.class);

@@ -8,6 +8,7 @@ import dev.synod.testreport.Ports;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -58,6 +59,7 @@ class StartPolicyTest {
 
     private static ConfigurableApplicationContext start(String policy, int timeout) {
         return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
                 .properties(
                         "synod.client.endpoints=http://127.0.0.1:" + Ports.free(),
                         "synod.client.start=" + policy,

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -75,6 +76,7 @@ class TokenSettingTest {
 
     private ConfigurableApplicationContext start(String setting, String value) {
         return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
                 .properties(Map.of(
                         setting, value,
                         "synod.client.start", "lazy",
@@ -144,7 +146,9 @@ class TokenSettingTest {
         "synod.client.endpoints, http://secret secret:7171, contains a text that is not the address"
     })
     void aSecretInAnotherSettingIsNotToldEither(String setting, String value, String sentence, CapturedOutput output) {
-        var settings = new SpringApplicationBuilder(Application.class).properties(setting + "=" + value);
+        var settings = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(setting + "=" + value);
 
         assertThat(catchThrowable(settings::run)).rootCause().hasMessageContaining(setting + " " + sentence);
 
