@@ -30,7 +30,7 @@ final class AotContext implements ApplicationListener<ApplicationEnvironmentPrep
 
     /** Settings with these prefixes decide which beans an instance has, */
     private static final Set<String> DECISIVE =
-            Set.of("spring.", "management.", "server.", "synod.archive.", "synod.shared-log.");
+            Set.of("spring.", "management.", "server.", "synod.archive.", "synod.shared"); // -log, however it is spelt
 
     /** except these, which are read at the start in any case. */
     private static final Set<String> HARMLESS = Set.of(

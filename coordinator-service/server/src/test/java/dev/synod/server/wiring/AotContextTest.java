@@ -57,6 +57,9 @@ class AotContextTest {
             strings = {
                 "spring.security.oauth2.resourceserver.jwt.issuer-uri",
                 "synod.archive.url",
+                "synod.shared-log.url",
+                "SYNOD_SHAREDLOG_URL",
+                "SYNOD_SHARED_LOG_URL",
                 "spring.autoconfigure.exclude",
                 "SPRING_APPLICATION_JSON",
                 "management.endpoints.web.exposure.include",
