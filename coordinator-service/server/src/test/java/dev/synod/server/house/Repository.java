@@ -52,7 +52,9 @@ final class Repository {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                files.add(root.relativize(file));
+                if (!file.endsWith(".git")) { // a linked working tree has a file of this name
+                    files.add(root.relativize(file));
+                }
                 return FileVisitResult.CONTINUE;
             }
 
