@@ -388,6 +388,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- mvn test -Praces -pl client-starter/races -am also tests threads under controlled schedules, on Linux x86. -->
+      <id>races</id>
+      <modules>
+        <module>client-starter/races</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- What Maven Central asks for beside the jars. scripts/release uses it. -->
       <id>release</id>
       <properties>

@@ -100,12 +100,18 @@ class ActiveSession {
     }
 
     boolean isAlive() {
-        return deadline - timers.nanos() > 0;
+        return remaining() > 0;
     }
 
-    /** In nanoseconds; zero if the session is over. */
+    /** In nanoseconds; zero if the session is over, and then for ever. */
     long remaining() {
-        return Math.max(0, deadline - timers.nanos());
+        long left = deadline - timers.nanos();
+        if (left > 0) {
+            return left;
+        }
+        synchronized (this) { // a renewal that came in time may be about to move the deadline
+            return Math.max(0, deadline - timers.nanos());
+        }
     }
 
     /** Moves the deadline, unless the session is over: a lease reported as lost stays lost, whatever Synod answers. */
