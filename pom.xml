@@ -395,6 +395,14 @@
       </modules>
     </profile>
     <profile>
+      <!-- The comparisons of docs/performance.md. bench/run builds and runs them. -->
+      <id>bench</id>
+      <modules>
+        <module>bench/shop</module>
+        <module>bench/comparisons</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- What Maven Central asks for beside the jars. scripts/release uses it. -->
       <id>release</id>
       <properties>
