@@ -1,11 +1,15 @@
 package dev.synod.embedded;
 
+import dev.synod.api.clock.CausalContext;
+import dev.synod.client.CausalContextHolder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,7 +17,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of a process in virtual time, one for each task. Time advances only when all of them are idle. */
+/**
+ * The threads of a process in virtual time. Time advances only when all of them are idle.
+ *
+ * <p>A day has half a million tasks, and a new thread costs a hundred times more than most of them. So while a test
+ * advances the time, a worker that has ended its task goes on with what follows.
+ */
 final class VirtualThreads implements Executor {
 
     private static final long PATIENCE = Duration.ofSeconds(20).toNanos();
@@ -23,6 +32,9 @@ final class VirtualThreads implements Executor {
      */
     private static final long STANDS = Duration.ofMillis(100).toNanos();
 
+    /** The longest time that a task waits for the worker that has handed it on. Then it gets a thread of its own. */
+    private static final long LOOK_EVERY = Duration.ofMillis(1).toNanos();
+
     /** The busy threads. False until a woken thread runs again: its state still shows it as waiting. */
     private final Map<Thread, Boolean> busy = new ConcurrentHashMap<>();
     private final AtomicLong started = new AtomicLong();
@@ -30,7 +42,26 @@ final class VirtualThreads implements Executor {
     /** The thread in {@link #settle}. It is unparked at once, since polling would take a tenth of a millisecond. */
     private volatile @Nullable Thread settling;
 
+    /** Tasks that workers have handed on, and that no thread has begun. Has none outside {@link #settle}. */
+    private final Queue<Runnable> handedOn = new ConcurrentLinkedQueue<>();
+
+    /** Held to choose the next task. So time cannot advance while a task is on its way to a thread. */
+    private final Object choosing = new Object();
+
+    /** What follows when all is idle; null outside {@link #settle}. */
+    private volatile @Nullable Steps steps;
+
+    /** How often a worker has gone on with a step. Guarded by {@link #choosing}. */
+    private long stepped;
+
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+
+    /** The course of time. */
+    interface Steps {
+
+        /** Advances the time to the next task, and returns that. Empty if none is due until the end. */
+        Optional<Runnable> next();
+    }
 
     private final class Worker extends Thread {
 
@@ -45,16 +76,50 @@ final class VirtualThreads implements Executor {
         @Override
         public void run() {
             try {
-                pass();
-                task.run();
+                for (var next = task; next != null; next = following()) {
+                    pass();
+                    next.run();
+                    // The next task finds the thread as new.
+                    Thread.interrupted();
+                    CausalContextHolder.replace(CausalContext.EMPTY);
+                }
             } finally {
                 rests(this);
             }
         }
     }
 
+    private @Nullable Runnable following() {
+        synchronized (choosing) {
+            var task = handedOn.poll();
+            var now = steps;
+            if (task != null || now == null || busy.size() > 1) {
+                return task;
+            }
+            stepped++;
+            return now.next().orElse(null);
+        }
+    }
+
     @Override
     public void execute(Runnable task) {
+        if (steps != null && Thread.currentThread() instanceof Worker) {
+            handedOn.add(task);
+            if (steps == null) {
+                startHandedOn();
+            }
+        } else {
+            start(task);
+        }
+    }
+
+    private void startHandedOn() {
+        for (var task = handedOn.poll(); task != null; task = handedOn.poll()) {
+            start(task);
+        }
+    }
+
+    private void start(Runnable task) {
         var worker = new Worker(task);
         busy.put(worker, true);
         worker.start();
@@ -97,7 +162,7 @@ final class VirtualThreads implements Executor {
     /** Called when a thread has its answer. If it is not a worker, time no longer waits for it. */
     void leave() {
         if (!(Thread.currentThread() instanceof Worker)) {
-            busy.remove(Thread.currentThread());
+            rests(Thread.currentThread());
         }
     }
 
@@ -129,28 +194,52 @@ final class VirtualThreads implements Executor {
         if (self instanceof Worker && !closed.isDone()) {
             var opened = closed.thenRun(() -> busy.put(self, false));
             busy.remove(self, true);
+            LockSupport.unpark(settling);
             opened.join();
             busy.put(self, true);
         }
     }
 
-    /** Waits until no worker has anything left to do at the current time. Only one thread may call it at a time. */
-    void settle() {
+    /**
+     * Waits until no worker has anything left to do. Only one thread may call it at a time.
+     *
+     * @param following what the last busy worker goes on with
+     */
+    void settle(Steps following) {
         settling = Thread.currentThread();
+        steps = following;
+        try {
+            awaitRest();
+        } finally {
+            synchronized (choosing) {
+                steps = null;
+                startHandedOn();
+            }
+        }
+    }
+
+    private void awaitRest() {
         long begun = System.nanoTime();
         long moved = begun;
-        while (!busy.isEmpty()) {
-            // An interrupted thread may be marked as busy after its end.
-            busy.keySet().removeIf(worker -> worker.getState() == Thread.State.TERMINATED);
+        long seen = 0;
+        while (!busy.isEmpty() || !handedOn.isEmpty()) {
             long now = System.nanoTime();
-            moved = busy.entrySet().stream().allMatch(VirtualThreads::stands) ? moved : now;
-            if (now - moved > STANDS) {
-                return;
+            synchronized (choosing) {
+                startHandedOn();
+                // An interrupted thread may be marked as busy after its end.
+                busy.keySet().removeIf(worker -> worker.getState() == Thread.State.TERMINATED);
+                begun = stepped == seen ? begun : now;
+                moved = stepped == seen && busy.entrySet().stream().allMatch(VirtualThreads::stands) ? moved : now;
+                seen = stepped;
+                if (now - moved > STANDS) {
+                    steps = null;
+                    return;
+                }
             }
             if (now - begun > PATIENCE) {
                 throw new IllegalStateException("a task that was due does not end: " + busiest());
             }
-            LockSupport.parkNanos(20_000);
+            LockSupport.parkNanos(LOOK_EVERY);
         }
     }
 

@@ -40,6 +40,10 @@ public final class VirtualTimers implements Timers {
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
+    /** The step after a turn of the cluster: nothing, but the threads that it has woken end before the next. */
+    @SuppressWarnings("UnnecessaryLambda") // it is known by its identity
+    private static final Runnable TURNED = () -> {};
+
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
     private final List<Driven> driven = new CopyOnWriteArrayList<>();
@@ -97,26 +101,26 @@ public final class VirtualTimers implements Timers {
         workers.checkOutside();
         synchronized (advancing) {
             long end = nanos + time.toNanos();
-            settle();
-            for (var next = nextDue(end); next.isPresent(); next = nextDue(end)) {
-                nanos = Math.max(nanos, next.get());
-                settle();
-            }
+            runUntil(end);
             nanos = end;
         }
     }
 
     /** Runs everything that is already due. */
     public void settle() {
-        workers.checkOutside();
-        synchronized (advancing) {
-            workers.settle();
-            driven.forEach(Driven::settle);
-            workers.settle();
-            for (var task = nextTask(); task.isPresent(); task = nextTask()) {
-                workers.execute(task.get().work());
-                workers.settle();
+        advance(Duration.ZERO);
+    }
+
+    private void runUntil(long end) {
+        VirtualThreads.Steps steps = () -> next(end);
+        workers.settle(Optional::empty);
+        driven.forEach(Driven::settle);
+        workers.settle(steps);
+        for (var step = steps.next(); step.isPresent(); step = steps.next()) {
+            if (!step.get().equals(TURNED)) {
+                workers.execute(step.get());
             }
+            workers.settle(steps);
         }
     }
 
@@ -171,23 +175,24 @@ public final class VirtualTimers implements Timers {
         workers.leave();
     }
 
-    private Optional<Task> nextTask() {
-        synchronized (tasks) {
-            var first = Optional.ofNullable(tasks.peek())
-                    .filter(task -> task.at() <= nanos && !workers.isStopped());
-            first.ifPresent(tasks::remove);
-            return first;
+    /** Advances the time to what is due next. Returns a task, or runs the cluster, which goes on during a pause. */
+    private Optional<Runnable> next(long end) {
+        long turn = Long.MAX_VALUE;
+        for (var one : driven) {
+            turn = Math.min(turn, one.dueNanos());
         }
-    }
-
-    private Optional<Long> nextDue(long end) {
-        var due = driven.stream().map(Driven::dueNanos).min(Comparator.naturalOrder());
         synchronized (tasks) {
-            var task = Optional.ofNullable(tasks.peek()).filter(first -> !workers.isStopped()).map(Task::at);
-            var first = due.isPresent() && task.isPresent()
-                    ? Optional.of(Math.min(due.get(), task.get()))
-                    : due.or(() -> task);
-            return first.filter(at -> at <= end);
+            var first = workers.isStopped() ? null : tasks.peek();
+            if (first != null && first.at() <= end && Math.max(nanos, first.at()) < turn) {
+                nanos = Math.max(nanos, first.at());
+                return Optional.of(tasks.remove().work());
+            }
         }
+        if (turn > end) {
+            return Optional.empty();
+        }
+        nanos = Math.max(nanos, turn);
+        driven.forEach(Driven::settle);
+        return Optional.of(TURNED);
     }
 }
