@@ -347,18 +347,9 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
     /** Reports the failure to Synod. If that fails too, the caller still gets the method's exception. */
     private static void failed(ClaimedRun run, Throwable failure) {
         try {
-            run.failed(detail(failure));
+            run.failed(FailureDetail.of(failure));
         } catch (RuntimeException untold) {
             failure.addSuppressed(untold);
-        }
-    }
-
-    /** The run must end even if the application's exception fails to build its message. */
-    private static String detail(Throwable failure) {
-        try {
-            return String.valueOf(failure.toString());
-        } catch (RuntimeException | StackOverflowError unreadable) {
-            return failure.getClass().getName();
         }
     }
 
