@@ -18,6 +18,7 @@ class LawsTest {
             Stream.concat(MULTI_PAXOS.stream(), Stream.of("OPENED")).toList();
     private static final List<String> LOCKS = List.of("TOKEN_GROWS", "ONE_HOLDER", "FENCED");
     private static final List<String> TIMED_HOLDS = List.of("KEPT_AT_WORK", "KEPT_AT_LEAST", "NOT_LEFT_BEHIND");
+    private static final List<String> GUARD_ROWS = List.of("FENCED", "NO_LOST_UPDATE");
     private static final List<String> ELECTIONS = List.of("TOKEN_GROWS", "ONE_LEADER", "TERM_GROWS");
     private static final List<String> MANY_LOCKS =
             List.of("ONE_HOLDER", "ALL_OR_NONE", "TOKEN_GROWS", "FIFO", "NO_DEADLOCK", "WITHHELD");
@@ -62,6 +63,7 @@ class LawsTest {
                         laws("MultiPaxos", "MCAhead", CONFIGURATIONS),
                         laws("MultiPaxos", "MCSnapshots", CONFIGURATIONS),
                         laws("Locks", "MCFencing", LOCKS),
+                        laws("GuardRows", "MCGuardRows", GUARD_ROWS),
                         laws("TimedHolds", "MCTimedHolds", TIMED_HOLDS),
                         laws("Elections", "MCElections", ELECTIONS),
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
@@ -91,6 +93,7 @@ class LawsTest {
         return Stream.of(
                         CONFIGURATIONS,
                         LOCKS,
+                        GUARD_ROWS,
                         TIMED_HOLDS,
                         ELECTIONS,
                         MANY_LOCKS,

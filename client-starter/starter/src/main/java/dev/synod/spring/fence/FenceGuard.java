@@ -7,7 +7,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -48,6 +50,14 @@ public final class FenceGuard {
     /** By the URL of each MySQL or MariaDB. A routing DataSource has several. */
     private final Map<String, Boolean> isGalera = new ConcurrentHashMap<>();
 
+    private final AtomicReference<Sight> sight = new AtomicReference<>(Sight.UNKNOWN);
+
+    /**
+     * Whether transactions see the rows that were raised before them. They do not if the application chooses a tenant's
+     * database or schema only for the transaction. Each transaction must then look, and store its token there.
+     */
+    private enum Sight { UNKNOWN, SAME_ROWS, OTHER_ROWS }
+
     public FenceGuard(DataSource dataSource) {
         this(dataSource, TableSchema.DEFAULT);
     }
@@ -69,33 +79,43 @@ public final class FenceGuard {
      * @throws IllegalStateException if a transaction of this thread has locked the row against this token
      */
     public void raise(String name, long fencingToken) {
+        raise(name, fencingToken, Raise.Sync.AT_ONCE);
+    }
+
+    /** Returns the row if a later {@link #guard} can rely on it, instead of reading it again. */
+    Optional<Raise> raise(String name, long fencingToken, Raise.Sync sync) {
+        var left = new AtomicReference<Optional<Raise>>(Optional.empty());
+        Consumer<Connection> raise = connection -> left.set(raise(connection, name, fencingToken, sync));
         JpaConnection.Lender open = HAS_JPA ? JpaConnection.lender(this::isIn) : work -> false;
         CallerScope.outside(() -> {
             LockedRow.requireNotSuspended(dataSource, name, fencingToken);
-            if (!open.lend(connection -> raise(connection, name, fencingToken))) {
-                raiseOnNewConnection(name, fencingToken);
+            if (!open.lend(raise)) {
+                onNewConnection(name, raise);
             }
         });
+        return left.get();
     }
 
-    private void raiseOnNewConnection(String name, long fencingToken) {
+    private void onNewConnection(String name, Consumer<Connection> raise) {
         try (var connection = dataSource.getConnection()) {
-            raise(connection, name, fencingToken);
+            raise.accept(connection);
         } catch (SQLException failed) {
             throw notUpdated(name, failed);
         }
     }
 
-    private void raise(Connection connection, String name, long fencingToken) {
+    private Optional<Raise> raise(Connection connection, String name, long fencingToken, Raise.Sync sync) {
         try {
             var before = connection.getAutoCommit();
             connection.setAutoCommit(true);
             try {
                 var row = new GuardRow(connection, schema, name, fencingToken);
-                if (!isStored(row, fencingToken)) {
+                var left = row.raiseAtOnce(sync);
+                if (left.isEmpty() && !isStored(row, fencingToken)) {
                     raise(connection, row);
                 }
                 stored.add(row);
+                return left;
             } finally {
                 connection.setAutoCommit(before);
             }
@@ -180,11 +200,16 @@ public final class FenceGuard {
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
      */
     public void guard(String name, long fencingToken) {
-        guard(name, fencingToken, boundConnection());
+        guard(name, fencingToken, boundConnection(), Optional.empty());
     }
 
-    /** @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own */
-    void guard(String name, long fencingToken, @Nullable Object ofCaller) {
+    /**
+     * As {@link #guard(String, long)}, for a method.
+     *
+     * @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own
+     * @param raise what this call has stored just before it began a writing transaction
+     */
+    void guard(String name, long fencingToken, @Nullable Object ofCaller, Optional<Raise> raise) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
@@ -199,10 +224,12 @@ public final class FenceGuard {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
             var row = new GuardRow(connection, schema, name, fencingToken);
-            var lastCheck = new BeforeCommit(this, name, fencingToken, row.isolation());
             boolean hasJoined = holder.equals(ofCaller);
+            var reliable = raise.filter(left -> !hasJoined && left.token() == fencingToken && sees(row, left));
+            int isolation = reliable.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
+            var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable);
             boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
-            if (stored.mustStoreFirst(row, lastCheck.isolation()) || row.look().orElse(0) < fencingToken) {
+            if (reliable.isEmpty() && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
                 row.raise();
                 LockedRow.note(dataSource, name);
                 // In both cases, the commit that Spring reports may not be that of this connection.
@@ -219,6 +246,20 @@ public final class FenceGuard {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
+    }
+
+    /** Only the first transaction asks the database. If a later one sees another row, its last check fails. */
+    private boolean sees(GuardRow row, Raise raise) {
+        if (sight.get() == Sight.UNKNOWN) {
+            sight.compareAndSet(Sight.UNKNOWN, row.isAsLeftBy(raise) ? Sight.SAME_ROWS : Sight.OTHER_ROWS);
+        }
+        return sight.get() == Sight.SAME_ROWS;
+    }
+
+    /** To ask the connection would cost a round trip. */
+    private static int isolationAfter(Raise raise) {
+        return Objects.requireNonNullElse(
+                TransactionSynchronizationManager.getCurrentTransactionIsolationLevel(), raise.isolation());
     }
 
     private void checkEarly(GuardRow row, BeforeCommit check, ConnectionHolder transaction) {
@@ -304,9 +345,11 @@ public final class FenceGuard {
 
     /**
      * Checks the token just before the commit, after other synchronizations, which may still write. The check locks the
-     * row, so it also covers what is flushed later. Spring keeps only one of equal checks.
+     * row, so it also covers what is flushed later. Spring keeps only the first of equal checks.
+     *
+     * @param raise present if the transaction has not looked at the row
      */
-    private record BeforeCommit(FenceGuard guard, String name, long fencingToken, int isolation)
+    private record BeforeCommit(FenceGuard guard, String name, long fencingToken, int isolation, Optional<Raise> raise)
             implements TransactionSynchronization {
 
         @Override
@@ -318,10 +361,28 @@ public final class FenceGuard {
                     if (guard.rewriteInGalera(row)) {
                         LockedRow.note(guard.dataSource, name);
                     }
-                    row.confirm(isolation);
+                    try {
+                        raise.ifPresentOrElse(left -> row.confirm(isolation, left), () -> row.confirm(isolation));
+                    } catch (GuardRow.LostRaiseException lost) {
+                        guard.sight.set(Sight.OTHER_ROWS); // or the calls of some tenants would never commit
+                        throw lost;
+                    }
                 });
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof BeforeCommit that
+                    && guard.equals(that.guard)
+                    && name.equals(that.name)
+                    && fencingToken == that.fencingToken;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(guard, name, fencingToken);
         }
     }
 }

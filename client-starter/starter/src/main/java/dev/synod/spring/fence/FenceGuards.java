@@ -35,6 +35,7 @@ public final class FenceGuards {
 
     private final ConfigurableListableBeanFactory beans;
     private final Map<Method, FenceGuard> byMethod = new ConcurrentHashMap<>();
+    private final Map<Method, Raise.Sync> syncs = new ConcurrentHashMap<>();
     private final Map<Method, Optional<TransactionTemplate>> suspensions = new ConcurrentHashMap<>();
 
     public FenceGuards(ConfigurableListableBeanFactory beans) {
@@ -71,6 +72,14 @@ public final class FenceGuards {
         } catch (DataAccessResourceFailureException unreachable) {
             LOG.warn("the table synod_fence could not be checked: {}", unreachable.getMessage());
         }
+    }
+
+    /** When the method's token must reach the disk. A read-only transaction syncs nothing, and makes no last check. */
+    Raise.Sync sync(Method method, Class<?> target) {
+        return syncs.computeIfAbsent(method, one -> attribute(one, target)
+                .filter(transaction -> !transaction.isReadOnly())
+                .map(writing -> Raise.Sync.WITH_THE_WORK)
+                .orElse(Raise.Sync.AT_ONCE));
     }
 
     /** Runs the work without the caller's transaction, if the method would suspend that to begin its own. */

@@ -11,6 +11,7 @@ import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.transaction.CallerScope;
 import dev.synod.spring.transaction.EarlierReads;
 import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -87,8 +88,16 @@ public sealed interface FencedInterceptor extends FencingAdvice {
     /** The interceptor outside the transaction. */
     record Outside(FenceGuards guards, FencedNames names) implements FencedInterceptor {
 
-        /** Under this key, a call carries the connection of its caller to the inner interceptor. */
-        private static final String CONNECTION = Outside.class.getName();
+        /** Under this key, a call carries its {@link Entry} to the inner interceptor. */
+        private static final String ENTRY = Outside.class.getName();
+
+        /**
+         * What was before the method's transaction.
+         *
+         * @param ofCaller the connection of its caller
+         * @param unsynced the rows that it has raised without a sync, by name
+         */
+        private record Entry(@Nullable Object ofCaller, Map<String, Raise> unsynced) {}
 
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
@@ -97,13 +106,25 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             CurrentLease.requireEnclosingValid();
             var method = method(call);
             var guard = guards.of(method, type(call));
-            ((ProxyMethodInvocation) call).setUserAttribute(CONNECTION, guard.boundConnection());
+            var entry = new Entry(guard.boundConnection(), new HashMap<>());
+            ((ProxyMethodInvocation) call).setUserAttribute(ENTRY, entry);
             guards.suspendingAsMethod(method, type(call), () -> {
                 if (!guard.hasTransaction()) {
-                    explained(lease, () -> raise(method, type(call), call.getArguments(), lease));
+                    explained(lease, () -> raise(call, method, lease, entry));
                 }
             });
             return call.proceed();
+        }
+
+        private void raise(MethodInvocation call, Method method, Lease lease, Entry entry) {
+            if (guards.sync(method, type(call)) == Raise.Sync.AT_ONCE) {
+                raise(method, type(call), call.getArguments(), lease);
+                return;
+            }
+            var guard = guards.of(method, type(call));
+            CallerScope.outside(() -> names.tokens(method, call.getArguments(), lease)
+                    .forEach((name, token) -> guard.raise(name, token, Raise.Sync.WITH_THE_WORK)
+                            .ifPresent(left -> entry.unsynced().put(name, left))));
         }
 
         @Override
@@ -130,8 +151,11 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var method = method(call);
             var tokens = names.tokens(method, call.getArguments(), lease);
             var guard = guards.of(method, type(call));
-            var ofCaller = ((ProxyMethodInvocation) call).getUserAttribute(Outside.CONNECTION);
-            explained(lease, () -> tokens.forEach((name, token) -> guard.guard(name, token, ofCaller)));
+            var entry = ((ProxyMethodInvocation) call).getUserAttribute(Outside.ENTRY) instanceof Outside.Entry given
+                    ? given
+                    : new Outside.Entry(null, Map.of());
+            explained(lease, () -> tokens.forEach((name, token) ->
+                    guard.guard(name, token, entry.ofCaller(), Optional.ofNullable(entry.unsynced().get(name)))));
             if (names.refreshes(method)) {
                 EarlierReads.refresh(tokens);
             }

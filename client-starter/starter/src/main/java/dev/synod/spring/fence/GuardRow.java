@@ -2,6 +2,7 @@ package dev.synod.spring.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +30,22 @@ final class GuardRow {
     private static final int DEADLOCK = 1213;
 
     private static final String READ_ONLY_TRANSACTION = "25006";
+    private static final String NOT_SERIALIZABLE = "40001";
+
+    /** Returns the row with this token or a larger one, or none if another transaction has just stored such a token. */
+    private static final String UPSERT = """
+            with found as (select token, raised_at from {table} where name = ? and token >= ?),
+            stored as (
+                insert into {table} as f (name, token, raised_at)
+                select ?, ?, current_timestamp where not exists (select from found)
+                on conflict (name) do update set token = excluded.token, raised_at = excluded.raised_at
+                where f.token < excluded.token
+                returning token, raised_at)
+            select token, raised_at, current_setting('transaction_isolation'){sync}
+            from (table found union all table stored) as f""";
+
+    /** The last argument ends the setting with the statement's transaction. */
+    private static final String UNSYNCED = ", set_config('synchronous_commit', 'off', true)";
 
     private final Connection connection;
     private final String table;
@@ -55,6 +72,69 @@ final class GuardRow {
         }
     }
 
+    /**
+     * Stores the token in PostgreSQL by one statement, on a connection in auto-commit mode. So no pause of this process
+     * keeps the row locked. It does not lock a row that has the token already.
+     *
+     * @return empty in other databases, and if another transaction got in its way: then call {@link #raise}
+     */
+    Optional<Raise> raiseAtOnce(Raise.Sync sync) {
+        try {
+            return Dialect.of(connection) == Dialect.POSTGRESQL ? upsert(sync) : Optional.empty();
+        } catch (SQLException failed) {
+            if (NOT_SERIALIZABLE.equals(failed.getSQLState())) {
+                return Optional.empty();
+            }
+            throw translated(failed);
+        }
+    }
+
+    private Optional<Raise> upsert(Raise.Sync sync) throws SQLException {
+        var warning = RowWaitWarning.schedule(table, name);
+        var sql = UPSERT.replace("{table}", table).replace("{sync}", sync == Raise.Sync.AT_ONCE ? "" : UNSYNCED);
+        try (var statement = connection.prepareStatement(sql)) {
+            statement.setString(1, name);
+            statement.setLong(2, token);
+            statement.setString(3, name);
+            statement.setLong(4, token);
+            try (var answer = statement.executeQuery()) {
+                if (!answer.next()) {
+                    return Optional.empty();
+                }
+                require(OptionalLong.of(answer.getLong(1)));
+                int isolation = switch (answer.getString(3)) {
+                    case "serializable" -> Connection.TRANSACTION_SERIALIZABLE;
+                    case "repeatable read" -> Connection.TRANSACTION_REPEATABLE_READ;
+                    default -> Connection.TRANSACTION_READ_COMMITTED;
+                };
+                return Optional.of(new Raise(token, answer.getObject(2, OffsetDateTime.class), isolation));
+            }
+        } finally {
+            warning.cancel();
+        }
+    }
+
+    /** Whether this transaction sees the row that a raise has left. Does not wait for locks. */
+    boolean isAsLeftBy(Raise raise) {
+        return isAsLeftBy(raise, "");
+    }
+
+    private boolean isAsLeftBy(Raise raise, String lock) {
+        try (var statement =
+                connection.prepareStatement("select token, raised_at from " + table + " where name = ?" + lock)) {
+            statement.setString(1, name);
+            try (var answer = statement.executeQuery()) {
+                if (!answer.next()) {
+                    return false;
+                }
+                require(OptionalLong.of(answer.getLong(1)));
+                return answer.getLong(1) == token && raise.at().isEqual(answer.getObject(2, OffsetDateTime.class));
+            }
+        } catch (SQLException failed) {
+            throw translated(failed);
+        }
+    }
+
     /** Call this first in a transaction. With SERIALIZABLE, PostgreSQL also sees conflicts with other rows. */
     void avoidConflicts() {
         inDatabase(() -> {
@@ -75,7 +155,10 @@ final class GuardRow {
         var dialect = Dialect.of(connection);
         if (dialect == Dialect.MYSQL) {
             write(dialect.insert(table), false);
-        } else if (write(dialect.raise(table), true) == 0) {
+        } else {
+            if (write(dialect.raise(table), true) == 1) {
+                return; // the row has this token, and is locked
+            }
             var found = read(dialect.look(table));
             if (found.isEmpty()) {
                 insert(dialect);
@@ -109,8 +192,26 @@ final class GuardRow {
      *     transaction
      */
     void confirm(int isolation) {
+        staleIfChanged(isolation, this::check);
+    }
+
+    /**
+     * As {@link #confirm(int)}, in a transaction that has not looked at the row. If the row is not the one that the
+     * raise has left, an older holder may have committed since this transaction's first read.
+     *
+     * @throws LostRaiseException if so
+     */
+    void confirm(int isolation, Raise raise) {
+        staleIfChanged(isolation, () -> {
+            if (!isAsLeftBy(raise, Dialect.POSTGRESQL.lock)) {
+                throw new LostRaiseException(name, token);
+            }
+        });
+    }
+
+    private void staleIfChanged(int isolation, Runnable check) {
         try {
-            check();
+            check.run();
         } catch (ConcurrencyFailureException changed) {
             if (changed.getCause() instanceof SQLException cause && isNoLongerAsSeen(cause, isolation)) {
                 var stale = new StaleFencingTokenException(name, token, OptionalLong.empty());
@@ -225,7 +326,7 @@ final class GuardRow {
     private static boolean isNoLongerAsSeen(SQLException failed, int isolation) {
         return isolation == Connection.TRANSACTION_REPEATABLE_READ
                 && failed.getErrorCode() != DEADLOCK
-                && ("40001".equals(failed.getSQLState()) || failed.getErrorCode() == RECORD_HAS_CHANGED);
+                && (NOT_SERIALIZABLE.equals(failed.getSQLState()) || failed.getErrorCode() == RECORD_HAS_CHANGED);
     }
 
     /** The isolation of the transaction. */
@@ -252,6 +353,15 @@ final class GuardRow {
                     : Optional.empty();
         } catch (SQLException failed) {
             throw translated(failed);
+        }
+    }
+
+    /** The row is not as a raise has left it, and has no larger token either. */
+    static final class LostRaiseException extends CannotAcquireLockException {
+
+        LostRaiseException(String name, long token) {
+            super("the guard row of " + name + " has lost the token " + token
+                    + ", for example in a crash of the database: repeat this transaction");
         }
     }
 
