@@ -1,9 +1,11 @@
 package dev.synod.service;
 
 import dev.synod.api.Explanation;
+import dev.synod.api.LongestWaits;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.explanation.ElectionFacts;
@@ -14,6 +16,7 @@ import dev.synod.service.explanation.JobReasons;
 import dev.synod.service.explanation.LockFacts;
 import dev.synod.service.explanation.LockReasons;
 import dev.synod.service.explanation.Viewer;
+import dev.synod.service.explanation.WaitFacts;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -65,6 +68,25 @@ public final class ExplanationService {
         var due = firing.flatMap(text -> fields.read("firing", text, RequestValidation::instant));
         return explain(fields, request, state -> JobFacts.of(state, name.orElseThrow(), due), facts ->
                 JobReasons.explain(facts, viewer(access)));
+    }
+
+    /**
+     * Lists waiting holds, the longest wait first.
+     *
+     * @param session all waits of this session; if empty, the longest wait for each lock
+     */
+    public Result<LongestWaits> waits(
+            Optional<String> session, Optional<String> limit, Viewer.ReadAccess access, RequestContext request) {
+        var fields = new RequestValidation();
+        var id = session.flatMap(text -> fields.read("session", text, SessionId::parse));
+        int most = PageRequest.limit(fields, limit);
+        var consistency = request.consistency(fields, Consistency.LOCAL);
+        fields.check();
+        return node.show(
+                consistency,
+                state -> WaitFacts.of(state, id),
+                (facts, position) -> new Result.Ok<>(facts.longest(most, viewer(access)), position),
+                request);
     }
 
     private <T> Result<Explanation> explain(

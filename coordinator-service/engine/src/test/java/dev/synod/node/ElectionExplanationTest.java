@@ -104,4 +104,31 @@ class ElectionExplanationTest {
         assertThat(codes(why)).containsExactly("leads", "handed-over", "is-next");
         assertThat(reason(why, "handed-over").text()).isEqualTo("anna (\"a is drained\") handed the lead over to b.");
     }
+
+    @Test
+    void anOperatorChoseTheLowerPriority() {
+        people.stand("reports", a, 10);
+        people.stand("reports", b, 1);
+        var body = new TransferLeadRequest(Optional.of("b"), Optional.of("a is drained"));
+        people.done(people.elections().transfer("reports", body, "anna", people.request()));
+        people.stand("reports", people.session("c"), 5);
+
+        var why = people.whyElection("reports");
+
+        assertThat(why.answer()).contains("because an operator chose it");
+        assertThat(codes(why)).containsExactly("leads", "handed-over", "passed-over", "passed-over");
+        assertThat(why.reasons()).allMatch(reason -> reason.remedy().isEmpty());
+    }
+
+    @Test
+    void aCandidateThatRaisedItsPriorityDidNotComeLater() {
+        var first = people.session("first");
+        people.stand("reports", first, 0);
+        people.stand("reports", a, 1);
+        people.stand("reports", b, 2);
+        people.done(people.sessions().close(first, people.request()));
+        people.stand("reports", a, 3);
+
+        assertThat(codes(people.whyElection("reports"))).containsExactly("leads", "leader-stopped", "higher-priority");
+    }
 }

@@ -1,9 +1,11 @@
 package dev.synod.coordination.state;
 
 import dev.synod.coordination.WaitGraph.Wait;
+import dev.synod.coordination.WaitView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The locks that holds wait for, so that a list of the waits need not look at all other locks. */
@@ -26,6 +28,22 @@ final class AwaitedLocks {
     /** Returns how many holds wait for a lock. This visits every lock that has a queue. */
     int holds() {
         return byName.values().stream().mapToInt(lock -> lock.queue().length()).sum();
+    }
+
+    /** Returns the first hold in the queue of each lock, for the first {@code limit} locks by name. */
+    List<WaitView> firsts(int limit) {
+        return byName.values().stream()
+                .limit(limit)
+                .flatMap(lock -> lock.queue().first().flatMap(first -> seen(first.entry().key())).stream())
+                .toList();
+    }
+
+    /** Returns a hold if it waits. */
+    Optional<WaitView> seen(HoldKey key) {
+        return Optional.ofNullable(byName.get(key.lock().text())).flatMap(lock -> lock.queue()
+                .seen(key.hold())
+                .map(hold -> new WaitView(
+                        hold, lock.queue().length(), lock.seenHolders(1).stream().findFirst(), lock.holders().size())));
     }
 
     /** Returns the first {@code limit} waits, sorted by lock, or fewer if they are for very many sessions. */

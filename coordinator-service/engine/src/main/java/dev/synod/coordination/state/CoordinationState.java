@@ -23,6 +23,7 @@ import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.TopicUsage;
 import dev.synod.coordination.WaitGraph;
+import dev.synod.coordination.WaitView;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
@@ -224,7 +225,9 @@ public final class CoordinationState {
             return refusal::get;
         }
         transition.sentBy(asked.caller());
-        if (named.isForced(asked)) {
+        // An operator may use the same token as the application that opened the session.
+        boolean hasReason = asked.reason().isPresent() && sessions.meter().rules().includes(Rules.LEVEL_12);
+        if (hasReason || named.isForced(asked)) {
             transition.force(asked.caller(), asked.reason());
         }
         return decide(asked.command(), transition);
@@ -362,6 +365,20 @@ public final class CoordinationState {
     /** Returns the first {@code limit} waits, sorted by lock, or fewer if they are for very many sessions. */
     public WaitGraph waits(int limit) {
         return new WaitGraph(locks.awaited().waits(limit, locks.many()));
+    }
+
+    /** Returns the hold that has waited longest for each lock, for the first {@code limit} locks by name. */
+    public List<WaitView> firstWaits(int limit) {
+        return locks.awaited().firsts(limit);
+    }
+
+    /** Returns at most {@code limit} waiting holds of a session. */
+    public List<WaitView> waitsOf(SessionId id, int limit) {
+        return sessions.find(id).stream()
+                .flatMap(session -> session.holds().stream())
+                .flatMap(key -> locks.awaited().seen(key).stream())
+                .limit(limit)
+                .toList();
     }
 
     public ElectionView election(ElectionName name) {

@@ -8,6 +8,7 @@ import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.state.CoordinationState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,10 @@ import java.util.stream.Stream;
  *
  * @param change the events of the decree that changed its leader last; empty if they are no longer stored
  * @param gone those who were candidates lately and are none now, newest first
+ * @param later those who are known to have entered after that decree
  */
-public record ElectionFacts(ElectionView election, List<StampedEvent> change, List<Departure> gone) {
+public record ElectionFacts(
+        ElectionView election, List<StampedEvent> change, List<Departure> gone, List<CandidateName> later) {
 
     private static final int MOST = 3;
 
@@ -34,7 +37,13 @@ public record ElectionFacts(ElectionView election, List<StampedEvent> change, Li
     public static ElectionFacts of(CoordinationState state, ElectionName name) {
         var election = state.election(name);
         Map<CandidateName, Departure> gone = new LinkedHashMap<>();
+        var later = new ArrayList<CandidateName>();
         for (var event : ClusterNews.of(state, "synod.elections", name.text()).events()) {
+            if (event.type().equals("candidate.entered")
+                    && event.position().isAfter(election.position())
+                    && ClusterNews.change(event) instanceof EventContent.OfCandidate(var candidate)) {
+                later.add(candidate.candidate());
+            }
             if (event.type().equals("candidate.withdrawn")
                     && !event.position().equals(election.position())
                     && gone.size() < MOST
@@ -45,7 +54,7 @@ public record ElectionFacts(ElectionView election, List<StampedEvent> change, Li
         }
         election.candidates().forEach(present -> gone.remove(present.candidate()));
         return new ElectionFacts(
-                election, ClusterNews.at(state, election.position()), List.copyOf(gone.values()));
+                election, ClusterNews.at(state, election.position()), List.copyOf(gone.values()), List.copyOf(later));
     }
 
     /** Reads from the last change of leader whether a session had expired. Runs on the node's event loop. */

@@ -7,6 +7,7 @@ import dev.synod.coordination.CandidateView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.StampedEvent;
+import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.SessionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +21,14 @@ public final class ElectionReasons {
 
     private final ElectionView election;
     private final List<StampedEvent> change;
+    private final List<CandidateName> later;
     private final Viewer viewer;
     private final List<Reason> reasons = new ArrayList<>();
 
     private ElectionReasons(ElectionFacts facts, Viewer viewer) {
         election = facts.election();
         change = facts.change();
+        later = facts.later();
         this.viewer = viewer;
     }
 
@@ -65,23 +68,31 @@ public final class ElectionReasons {
                 viewer.about(leader.session()));
         explainChange(leader);
         others.stream().limit(MOST_NAMED).forEach(other -> explainOther(other, leader, others.getFirst()));
-        return leader.candidate() + since.map(at -> " has led for " + viewer.since(at)).orElse(" leads") + ". "
+        return leader.candidate() + since.map(at -> " has led for " + viewer.since(at)).orElse(" leads")
+                + (chooser().isPresent() ? ", because an operator chose it. " : ". ")
                 + (others.isEmpty()
                         ? "There is no other candidate."
                         : others.size() == 1 ? "1 other candidate stands by." : others.size()
                                 + " other candidates stand by.");
     }
 
+    /** Returns who handed the lead over to the leader, and why. Who only removed the one before chose nobody. */
+    private Optional<String> chooser() {
+        return event("leader.elected")
+                .flatMap(ClusterNews::forcedBy)
+                .filter(by -> event("candidate.withdrawn").isEmpty());
+    }
+
     private void explainChange(CandidateView leader) {
-        var transferred = event("leader.elected").flatMap(ClusterNews::forcedBy);
-        if (transferred.isPresent() && event("candidate.withdrawn").isEmpty()) {
+        var transferred = chooser();
+        if (transferred.isPresent()) {
             add("handed-over", transferred.get() + " handed the lead over to " + leader.candidate() + ".");
             return;
         }
         var before = event("leader.revoked");
         if (before.isPresent()) {
             explainEnd(before.get());
-        } else if (!change.isEmpty()) {
+        } else if (event("candidate.entered").isPresent()) {
             add("stood-first", leader.candidate() + " leads because nobody else stood when it entered the election.");
         }
     }
@@ -138,13 +149,7 @@ public final class ElectionReasons {
 
     private void explainOther(CandidateView other, CandidateView leader, CandidateView next) {
         if (other.priority() > leader.priority()) {
-            add(
-                    "came-later",
-                    other.candidate() + " has priority " + other.priority() + " and the leader " + leader.priority()
-                            + ", but " + other.candidate() + " came later. A leader stays until it withdraws, its"
-                            + " session ends, or somebody hands the lead over.",
-                    Optional.of(Remedies.transfer(election.name(), other.candidate().text())),
-                    viewer.about(other.session()));
+            explainHigher(other, leader);
         } else {
             add(
                     other.equals(next) ? "is-next" : "stands-by",
@@ -152,6 +157,23 @@ public final class ElectionReasons {
                             + other.priority() + ".",
                     Optional.empty(),
                     viewer.about(other.session()));
+        }
+    }
+
+    /** Recommends a transfer only if it is known that no operator has chosen the leader. */
+    private void explainHigher(CandidateView other, CandidateView leader) {
+        var both = other.candidate() + " has priority " + other.priority() + " and the leader " + leader.priority();
+        var stays = " A leader stays until it withdraws, its session ends, or somebody hands the lead over.";
+        var about = viewer.about(other.session());
+        var remedy = event("leader.elected")
+                .map(known -> Remedies.transfer(election.name(), other.candidate().text()));
+        if (chooser().isPresent()) {
+            add("passed-over", both + ", but an operator chose " + leader.candidate() + "." + stays,
+                    Optional.empty(), about);
+        } else if (later.contains(other.candidate())) {
+            add("came-later", both + ", but " + other.candidate() + " came later." + stays, remedy, about);
+        } else {
+            add("higher-priority", both + ", but a priority only decides who is next." + stays, remedy, about);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.HoldName;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What lives in a session belongs to the caller that opened it. The decree itself decides that. */
 class CallersTest {
@@ -53,6 +56,23 @@ class CallersTest {
         assertThat(play.holders("ledger")).containsExactly("h");
         assertThat(play.say(by("anna", RELEASE))).isEqualTo(new Outcome.Done());
         assertThat(play.holders("ledger")).isEmpty();
+    }
+
+    /** Release 0.1.0 drops the reason, and all nodes at its level must have the same events. */
+    @ParameterizedTest
+    @CsvSource({"LEVEL_11,false", "LEVEL_12,true"})
+    void theReasonOfASessionsOwnCallerIsInTheEvents(Rules rules, boolean isTold) {
+        play.ask(Ask.of("ledger", "h").in(annas));
+        var closing = new Command.CloseSession(annas);
+        var asked = new Command.ByCaller("anna", Optional.of("it hangs"), Optional.empty(), closing);
+
+        play.coordination.apply(new Position(play.position().number() + 1), Instant.EPOCH, asked, rules);
+
+        for (var topic : List.of(ClusterEvents.LOCKS, ClusterEvents.SESSIONS)) {
+            var content = play.coordination.topics().events(topic, 0, 100).getLast().content();
+            assertThat(content instanceof EventContent.Forced forced && forced.reason().equals(asked.reason()))
+                    .isEqualTo(isTold);
+        }
     }
 
     @Test

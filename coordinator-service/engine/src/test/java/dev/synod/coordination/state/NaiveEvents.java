@@ -123,7 +123,7 @@ final class NaiveEvents {
                 if (refusal.isPresent()) {
                     yield refusal.get();
                 }
-                if (others.isPresent() && others.equals(asked.permitted())) {
+                if (asked.reason().isPresent() || (others.isPresent() && others.equals(asked.permitted()))) {
                     news.force(asked.caller(), asked.reason());
                 }
                 naive.caller = Optional.of(asked.caller());

@@ -42,7 +42,9 @@ enum RequestPriority {
             return isBelow(path, "/actuator/health") || REPORTS.contains(path) ? OPERATING : ORDINARY;
         }
         String verb = path.substring(path.lastIndexOf('/') + 1);
-        boolean asksWhy = path.equals("/v1/problems") || (method.equals("GET") && verb.equals("explanation"));
+        boolean asksWhy = path.equals("/v1/problems")
+                || path.equals("/v1/waits")
+                || (method.equals("GET") && verb.equals("explanation"));
         if (asksWhy || isBelow(path, "/v1/cluster") || (method.equals("POST") && verb.equals("transfer"))) {
             return OPERATING;
         }

@@ -1,6 +1,7 @@
 package dev.synod.server.rest;
 
 import dev.synod.api.Explanation;
+import dev.synod.api.LongestWaits;
 import dev.synod.api.ProblemList;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -44,6 +45,23 @@ class ExplanationController {
             requires = ApiOperation.Requirement.NOTHING)
     Result<ProblemList> problems(RestRequest request) {
         return problems.problems(request.caller()::mayRead, contexts.of(request));
+    }
+
+    @GetMapping("/waits")
+    @LargeRead
+    @AcceptsParameters({ApiParameter.WAITING_SESSION, ApiParameter.LIMIT, ApiParameter.LOCAL_CONSISTENCY})
+    @RequiresRight(value = Operation.READ_LOCKS, to = RequiresRight.Scope.ANY_NAME)
+    @ApiOperation(
+            description = "Lists the longest wait for each lock, or with `session` all waits of that session: the "
+                    + "longest first. Leaves out the locks that the caller may not read.",
+            body = LongestWaits.class,
+            requires = ApiOperation.Requirement.NOTHING)
+    Result<LongestWaits> waits(RestRequest request) {
+        return explanations.waits(
+                ApiParameter.WAITING_SESSION.in(request),
+                ApiParameter.LIMIT.in(request),
+                request.caller()::mayRead,
+                contexts.of(request));
     }
 
     @GetMapping("/locks/{lock}/explanation")

@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.ProblemType;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,6 +41,24 @@ class ForceTest {
                 .startsWith("{\"lock\":\"" + lock + "\",\"hold\":\"a\"")
                 .endsWith(ANONYMOUS_AND_WHY);
         http.delete("/v1/locks/" + lock + "?reason=" + "x".repeat(257)).isInvalid("reason");
+    }
+
+    @Test
+    void whoEndsAHoldACandidacyOrASessionWithAReasonIsInItsEvents() {
+        String name = Http.unique("name");
+        String session = http.session();
+        http.hold(name, "a", session).is(200);
+        http.put("/v1/elections/" + name + "/candidates/x", "{\"session\":\"" + session + "\"}").is(200);
+
+        http.delete("/v1/locks/" + name + "/holds/a?reason=it%20hangs").is(204);
+        http.delete("/v1/elections/" + name + "/candidates/x?reason=it%20hangs").is(204);
+        http.delete("/v1/sessions/" + session + "?reason=it%20hangs").is(204);
+
+        assertThat(List.of(
+                        newest("synod.locks", name, "lock.released"),
+                        newest("synod.elections", name, "candidate.withdrawn"),
+                        newest("synod.sessions", session, "session.closed")))
+                .allSatisfy(event -> assertThat(event.path("data").toString()).endsWith(ANONYMOUS_AND_WHY));
     }
 
     @Test

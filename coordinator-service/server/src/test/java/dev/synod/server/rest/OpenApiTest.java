@@ -14,6 +14,7 @@ import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
+import dev.synod.api.LongestWaits;
 import dev.synod.api.Members;
 import dev.synod.api.MultiHold;
 import dev.synod.api.ProblemList;
@@ -85,6 +86,7 @@ class OpenApiTest {
                     Hold.class,
                     Lock.class,
                     LockPage.class,
+                    LongestWaits.class,
                     Candidate.class,
                     Election.class,
                     ElectionPage.class,

@@ -34,6 +34,7 @@ public enum ApiParameter {
             "before",
             "2026-01-01T12:00:00Z",
             "Only firings before this one: `next` of the previous answer."),
+    WAITING_SESSION(Place.QUERY, "session", "billing-0@1042", "Only the waits of this session."),
     FENCING_TOKEN(Place.QUERY, "fencingToken", "1077", "The fencing token of the hold."),
     KEEP_FOR(
             Place.QUERY,

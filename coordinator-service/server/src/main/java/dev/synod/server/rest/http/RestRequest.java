@@ -178,9 +178,11 @@ public final class RestRequest {
         return sender.map(Authenticated::caller).orElse(Caller.ANYBODY);
     }
 
-    /** Empty at an instance without callers. */
+    /** Empty at an instance without callers, unless the request gives a reason: that must reach the events. */
     Optional<Requester> requester() {
-        return requester;
+        return requester.or(() -> ApiParameter.REASON
+                .in(this)
+                .map(reason -> new Requester(caller().name(), Optional.of(reason), (_, _) -> true)));
     }
 
     public void setRequester(Requester known) {

@@ -17,6 +17,7 @@ import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
+import dev.synod.api.LongestWaits;
 import dev.synod.api.Members;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
@@ -194,6 +195,13 @@ final class Examples {
                     Waits.class,
                     new Waits(
                             List.of(new Waits.Wait("web-1@988", "ledger", "b1", List.of(BILLING))), List.of())),
+            Map.entry(
+                    LongestWaits.class,
+                    new LongestWaits(
+                            List.of(new LongestWaits.TimedWait(
+                                    "ledger", "b1", "web-1@988", 1, 1, AT, true, 1,
+                                    Optional.of(BILLING), Optional.of(AT))),
+                            1)),
             Map.entry(Explanation.class, explanation()),
             Map.entry(ProblemList.class, problems()),
             Map.entry(Lock.class, LOCK),
