@@ -381,7 +381,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn test -Pbrowser -pl coordinator-service/browser -am also tests the dashboard, if there is a chromium. -->
+      <!-- mvn test -Pbrowser -pl coordinator-service/browser -am also tests the dashboard. It needs chromium. -->
       <id>browser</id>
       <modules>
         <module>coordinator-service/browser</module>

@@ -294,7 +294,7 @@ describe('a comparison', () => {
 
   it('takes stretches by position and by time', () => {
     const {position, publishedAt} = history.events[5];
-    const time = new Date(publishedAt).toLocaleTimeString('en-GB');
+    const time = publishedAt.slice(11, 19);
     assert.deepEqual(stretch(history, `${position}..${position + 1}`).events, history.events.slice(5, 7));
     assert.ok(stretch(history, `${time}..${time}`).events.includes(history.events[5]));
     assert.throws(() => stretch(history, 'x..y'), /two positions/);

@@ -1,7 +1,6 @@
 package dev.synod.server.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.deque.html.axecore.results.CheckedNode;
@@ -9,10 +8,12 @@ import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.Browser.StartTracingOptions;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -20,48 +21,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A chromium for tests. {@code -Dsynod.chromium=FILE} names another one than Debian's. */
+/**
+ * The pages that a test has opened at one server. All tests share one chromium, so they run one after the other.
+ * {@code -Dsynod.chromium=FILE} names another one than Debian's.
+ */
 final class Browser implements AutoCloseable {
 
     private static final Path CHROMIUM = Path.of(System.getProperty("synod.chromium", "/usr/bin/chromium"));
     private static final Path PICTURES = Path.of("target", "pictures");
+    private static final int PATIENCE_MILLIS = 20_000;
 
     /** The category of trace events that tells of each task of each thread. */
     private static final String TASKS = "disabled-by-default-devtools.timeline";
 
-    private final Playwright playwright;
-    private final com.microsoft.playwright.Browser chromium;
+    private static final Supplier<com.microsoft.playwright.Browser> SHARED = SingletonSupplier.of(Browser::launch);
+
+    private final com.microsoft.playwright.Browser chromium = SHARED.get();
     private final int port;
     private final List<String> errors = new CopyOnWriteArrayList<>();
 
-    private Browser(Playwright playwright, int port) {
-        this.playwright = playwright;
+    private Browser(int port) {
         this.port = port;
-        chromium = playwright
+    }
+
+    static Browser start(int port) {
+        return new Browser(port);
+    }
+
+    /** Who has asked for these tests must learn that they did not run, so they fail without a browser. */
+    private static com.microsoft.playwright.Browser launch() {
+        assertThat(CHROMIUM).as("Install chromium, or name a browser with -Dsynod.chromium=FILE").isExecutable();
+        PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+        var playwright = Playwright.create(
+                new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        Runtime.getRuntime().addShutdownHook(new Thread(playwright::close));
+        return playwright
                 .chromium()
                 .launch(new BrowserType.LaunchOptions()
                         .setExecutablePath(CHROMIUM)
                         .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking")));
     }
 
-    /** Starts a browser, or skips the test if this machine has none. */
-    static Browser start(int port) {
-        assumeTrue(Files.isExecutable(CHROMIUM), () -> "There is no browser at " + CHROMIUM + ". Install chromium.");
-        return new Browser(
-                Playwright.create(
-                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"))),
-                port);
-    }
-
     /** How a page is looked at. */
     enum Look {
         LIGHT(1280, 800, ColorScheme.LIGHT),
         DARK(1280, 800, ColorScheme.DARK),
-        PHONE(360, 740, ColorScheme.LIGHT);
+        PHONE(390, 800, ColorScheme.LIGHT);
 
         private final int width;
         private final int height;
@@ -74,13 +85,14 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    /** Opens an address such as {@code #/locks} in a new window, with a storage of its own. */
+    /** Opens an address such as {@code #/locks} in a new window, with a storage of its own, and not in UTC. */
     Page open(String address, Look look) {
         var page = chromium.newContext(new NewContextOptions()
                         .setViewportSize(look.width, look.height)
+                        .setTimezoneId("Asia/Kolkata")
                         .setColorScheme(look.colours))
                 .newPage();
-        page.setDefaultTimeout(15_000);
+        page.setDefaultTimeout(PATIENCE_MILLIS);
         page.onPageError(errors::add);
         page.onConsoleMessage(message -> {
             // A refused request is no error of the page.
@@ -119,7 +131,34 @@ final class Browser implements AutoCloseable {
 
     /** Writes a picture to {@code target/pictures}, for people to look at. */
     static void picture(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve(name + ".png")));
+        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(PICTURES.resolve(name + ".png")));
+    }
+
+    static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    /** Presses a button with the keyboard. */
+    static void press(Page page, String name) {
+        button(page, name).first().press("Enter");
+    }
+
+    /** Types into the field that the open dialog has focused, presses Enter, and waits until the dialog is gone. */
+    static void confirm(Page page, String reason) {
+        PlaywrightAssertions.assertThat(page.getByLabel("Reason")).isFocused();
+        page.keyboard().type(reason);
+        page.keyboard().press("Enter");
+        PlaywrightAssertions.assertThat(page.locator("dialog")).hasCount(0);
+    }
+
+    /** Asserts that neither the page nor a part of it scrolls sideways. */
+    static void assertFits(Page page) {
+        assertThat(page.evaluate("""
+                        () => [...document.querySelectorAll('html, nav, dialog, aside, .table, pre')]
+                          .filter((part) => part.scrollWidth > part.clientWidth)
+                          .map((part) => `${part.tagName}.${part.className}: ${part.scrollWidth} px`)"""))
+                .as(page.url())
+                .isEqualTo(List.of());
     }
 
     /** What axe calls serious or critical. */
@@ -132,16 +171,11 @@ final class Browser implements AutoCloseable {
     }
 
     /** Closes all pages. The test fails if one has reported an error. */
-    void closePages() {
+    @Override
+    public void close() {
         chromium.contexts().forEach(BrowserContext::close);
         var found = List.copyOf(errors);
         errors.clear();
         assertThat(found).as("errors in the browser").isEmpty();
-    }
-
-    @Override
-    public void close() {
-        closePages();
-        playwright.close();
     }
 }

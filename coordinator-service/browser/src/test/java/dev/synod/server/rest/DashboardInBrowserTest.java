@@ -1,9 +1,9 @@
 package dev.synod.server.rest;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.synod.server.rest.Browser.button;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -17,12 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +27,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** The dashboard, as people use it, with an instance that knows no callers. */
 @RestDoorTest
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DashboardInBrowserTest {
 
     @Autowired
@@ -43,18 +39,9 @@ class DashboardInBrowserTest {
     private String session = "";
     private String lock = "";
 
-    @BeforeAll
-    void start() {
-        browser = Browser.start(http.port());
-    }
-
-    @AfterAll
-    void end() {
-        browser.close();
-    }
-
     @BeforeEach
     void hold() {
+        browser = Browser.start(http.port());
         session = http.session();
         lock = Http.unique("ledger");
         hold(lock, session, "a");
@@ -62,16 +49,12 @@ class DashboardInBrowserTest {
 
     @AfterEach
     void closePages() {
-        browser.closePages();
         coordinator.forget();
+        browser.close();
     }
 
     private void hold(String lock, String session, String hold) {
         http.put("/v1/locks/" + lock + "/holds/" + hold, "{\"session\":\"" + session + "\",\"queue\":true}").is(200);
-    }
-
-    private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     @Test
@@ -130,7 +113,7 @@ class DashboardInBrowserTest {
     @Test
     void aSearchHasAnAddressThatCanBeSent() {
         var page = browser.open("#/locks", Look.LIGHT);
-        page.getByLabel("Search locks").fill(lock.toUpperCase(Locale.ROOT));
+        page.getByLabel("Search locks").pressSequentially(lock.toUpperCase(Locale.ROOT));
 
         assertThat(page.locator("tbody tr")).hasCount(1);
         assertThat(page).hasURL(Pattern.compile(".*#/locks\\?search=" + lock.toUpperCase(Locale.ROOT)));
@@ -160,7 +143,7 @@ class DashboardInBrowserTest {
 
         button(page, "Operate").click();
         button(page, "Break the lock").click();
-        page.getByLabel("Reason").fill("its holder hangs");
+        page.getByLabel("Reason").pressSequentially("its holder hangs");
         page.locator("dialog .primary").click();
 
         assertThat(page.getByLabel("Now")).containsText("Nobody holds this lock.");
@@ -255,9 +238,7 @@ class DashboardInBrowserTest {
             var page = browser.open(address, look);
             assertThat(page.locator("main h2, main table").first()).isVisible();
 
-            assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth"))
-                    .as(address)
-                    .isEqualTo(0);
+            Browser.assertFits(page);
             Browser.picture(page, look + address.replaceAll("[#/?]+|-[0-9]+$", "-"));
         }
     }
@@ -373,7 +354,7 @@ class DashboardInBrowserTest {
         var page = browser.open("#/locks/" + lock, Look.LIGHT);
         button(page, "Operate").click();
         button(page, "Break the lock").click();
-        page.getByLabel("Reason").fill("its holder hangs");
+        page.getByLabel("Reason").pressSequentially("its holder hangs");
         return page;
     }
 

@@ -1,6 +1,8 @@
 package dev.synod.server.rest;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.synod.server.rest.Browser.confirm;
+import static dev.synod.server.rest.Browser.press;
 import static dev.synod.server.rest.CallersUnderTest.bearer;
 import static dev.synod.server.rest.CallersUnderTest.json;
 import static dev.synod.server.rest.CallersUnderTest.with;
@@ -52,7 +54,7 @@ class DashboardWithCallersTest {
     }
 
     private static void signIn(Page page, String token) {
-        page.getByLabel("Token").fill(token);
+        page.getByLabel("Token").pressSequentially(token);
         page.locator("dialog .primary").click();
     }
 
@@ -81,7 +83,7 @@ class DashboardWithCallersTest {
     void showsOnlyNamesThatTheTokenAllows() {
         var page = browser.open("#/locks", Look.LIGHT);
         signIn(page, "team-secret");
-        page.getByLabel("Show only names that begin with").fill("team.");
+        page.getByLabel("Show only names that begin with").pressSequentially("team.");
         page.locator("main form button").click();
 
         assertThat(page.locator("tbody")).containsText("team.a");
@@ -105,7 +107,7 @@ class DashboardWithCallersTest {
         var page = openWithoutStream("#/locks/stuck.d");
 
         page.locator(".operations button").click();
-        page.getByLabel("Reason").fill("its holder hangs");
+        page.getByLabel("Reason").pressSequentially("its holder hangs");
         page.locator("dialog .primary").click();
 
         assertThat(page.getByLabel("Now")).containsText("Nobody holds this lock.");
@@ -118,6 +120,19 @@ class DashboardWithCallersTest {
         page.reload();
         assertThat(page.locator("#connection")).hasText("Not live");
         return page;
+    }
+
+    @Test
+    void aReasonIsKeptIfTheOperatorHasTheApplicationsToken() {
+        var opening = json(http.to("/v1/sessions"), "POST", "{\"process\":\"billing\",\"ttl\":\"5m\"}");
+        var session = http.send(with(OPERATOR, opening)).is(201).text("id");
+        var page = browser.open("#/sessions/" + session, Look.LIGHT);
+        signIn(page, OPERATOR);
+
+        press(page, "End the session");
+        confirm(page, "it hangs");
+
+        assertThat(page.locator(".events")).containsText(session + " was ended by operator: it hangs");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.synod.server.rest;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.synod.server.rest.Browser.button;
+import static dev.synod.server.rest.Browser.press;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
@@ -10,12 +12,14 @@ import com.microsoft.playwright.options.AriaRole;
 import dev.synod.server.rest.Browser.Look;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -123,14 +127,119 @@ class DiagramInBrowserTest {
         var page = open("", Look.LIGHT);
         var find = page.getByLabel("Find events");
 
-        find.fill("cart -> order.paid");
+        find.pressSequentially("cart -> order.paid");
         assertThat(page.getByText("0 found")).isVisible();
-        find.fill("order.placed -> order.paid");
+        find.press("ControlOrMeta+a");
+        find.pressSequentially("order.placed -> order.paid");
         assertThat(page.getByText("1 found")).isVisible();
         find.press("Enter");
 
         assertThat(panel(page)).containsText("Happened before 1");
         assertThat(page).hasURL(Pattern.compile(".*find=order.placed.*"));
+    }
+
+    @Test
+    void findTakesKeysAndTabLeavesIt() {
+        var page = open("", Look.LIGHT);
+
+        page.getByLabel("Find events").click();
+        page.keyboard().type("order-12");
+        page.keyboard().press("Backspace");
+        page.keyboard().press("Tab");
+
+        assertThat(page.getByLabel("Find events")).hasValue("order-1");
+        assertThat(page.getByText("2 found")).isVisible();
+        assertThat(page.getByLabel("same key")).isFocused();
+    }
+
+    @Test
+    void aTypedTopicIsShown() {
+        var page = open("", Look.LIGHT);
+
+        page.locator(".diagram-menu summary").press("Enter");
+        page.getByLabel("Another topic").pressSequentially("synod.members");
+        page.keyboard().press("Tab");
+        page.keyboard().press("Enter");
+
+        assertThat(page).hasURL(Pattern.compile("topic=" + topic + "&topic=synod.members"));
+    }
+
+    @Test
+    void whatTheReaderOpenedOrClosedStaysSoWhenEventsArrive() {
+        var noted = http.post("/v1/topics/" + topic + "/events", """
+                {"session":"%s","type":"order.noted","data":{"cents":80}}""".formatted(http.session())).text("id");
+        var page = open("&find=order&event=" + noted, Look.LIGHT);
+        for (String part : List.of("Data", "Found", "Happened before", "Concurrent")) {
+            summary(page, part).press("Enter");
+        }
+
+        publish(http.session(), "order.sent", "order-1", paid);
+
+        assertThat(summary(page, "Concurrent")).hasText("Concurrent 4");
+        assertThat(panel(page).locator("details[open] > summary"))
+                .hasText(new String[] {"Data", "Happened after 0", "Concurrent 4"});
+        assertThat(summary(page, "Concurrent")).isFocused();
+    }
+
+    private static Locator summary(Page page, String text) {
+        return panel(page).locator("summary").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "order.paid || cart, order.paid order-1 concurrent with cart.opened cart-1",
+        "placed -> paid || cart, order.placed order-1 → order.paid order-1 concurrent with cart.opened cart-1",
+        "cart -> !order.paid, 'cart.opened cart-1, and no order.paid after it'"
+    })
+    void aMatchSaysHowItsEventsRelate(String search, String match) {
+        var page = open("", Look.LIGHT);
+
+        page.getByLabel("Find events").pressSequentially(search);
+
+        assertThat(page.locator(".diagram-matches li")).hasText(new String[] {match});
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key=order-8, Nothing found for A and B", "key=order-1, Nothing found for B"})
+    void aStretchWithoutEventsIsNotCompared(String first, String heading) {
+        var page = open("", Look.LIGHT);
+
+        press(page, "Compare two stretches");
+        page.keyboard().type(first);
+        page.keyboard().press("Tab");
+        page.keyboard().type("key=order-9");
+        page.keyboard().press("Enter");
+
+        assertThat(panel(page).getByRole(AriaRole.HEADING)).hasText(heading);
+    }
+
+    @Test
+    void onlyTheseDrawsNothingIfNothingIsFound() {
+        var page = open("", Look.LIGHT);
+
+        page.getByLabel("Find events").pressSequentially("refund");
+        page.getByLabel("only these").press("Space");
+
+        assertThat(panel(page).getByRole(AriaRole.HEADING).first()).hasText("0 events of 0 processes");
+    }
+
+    @Test
+    void concurrentEventsOfDifferentTimesHaveEachItsOwn() throws IOException {
+        var page = open("", Look.LIGHT);
+        topic = Http.unique("orders");
+        var first = timeOf(publish(http.session(), "order.placed", "order-1", ""));
+        page.waitForCondition(() -> !Instant.now().toString().contains(first));
+        var second = timeOf(publish(http.session(), "cart.opened", "cart-1", ""));
+
+        var shown = open("", Look.LIGHT);
+
+        assertThat(text(shown.waitForDownload(() -> press(shown, "Save as SVG"))))
+                .containsPattern(first + "[.0-9]* UTC")
+                .containsPattern(second + "[.0-9]* UTC");
+    }
+
+    private String timeOf(String event) {
+        return http.get("/v1/events/" + event).text("publishedAt").substring(11, 19);
     }
 
     @Test
@@ -172,10 +281,6 @@ class DiagramInBrowserTest {
 
     private static String text(Download download) throws IOException {
         return Files.readString(download.path());
-    }
-
-    private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 
     @ParameterizedTest

@@ -2,7 +2,7 @@
 
 const BASE = new URL('../', import.meta.url);
 const TOKEN = 'synod.token';
-const RETRY_MILLIS = 2000;
+export const RETRY_MILLIS = 2000;
 
 /** The cluster's stream sends once a second. A frozen instance keeps the connection open, and sends nothing. */
 const SILENCE_MILLIS = 5000;
@@ -20,6 +20,11 @@ export class ApiError extends Error {
   get type() {
     return (this.problem.type ?? '').split(':').pop();
   }
+
+  /** Whether the same request may succeed later. */
+  get isPassing() {
+    return this.status === 0 || this.status === 429 || this.status >= 500;
+  }
 }
 
 /** The operator's token. It is stored until the tab is closed, and is never part of an address. */
@@ -35,8 +40,8 @@ export function get(path, options = {}) {
 }
 
 /** Sends a change. Returns the answer's body, or null if it has none. Throws an ApiError. */
-export function send(method, path, body) {
-  return request(method, path, body, {});
+export function send(method, path, body, headers = {}) {
+  return request(method, path, body, {headers});
 }
 
 /** Makes a path from its segments, which may contain any character. */
@@ -44,14 +49,14 @@ export function path(...segments) {
   return '/' + segments.map((name) => encodeURIComponent(name).replaceAll('%40', '@')).join('/');
 }
 
-async function request(method, path, body, {signal}) {
-  const headers = authorized({Accept: 'application/json'});
+async function request(method, path, body, {signal, headers: given}) {
+  const headers = authorized({Accept: 'application/json', ...given});
   if (body !== undefined) {
     headers['Content-Type'] = 'application/json';
   }
   const response = await answer(path, {
     method, headers, signal, body: body === undefined ? undefined : JSON.stringify(body)});
-  return response.status === 204 ? null : parseAnswer(await response.text());
+  return response.status === 204 ? null : parseAnswer(await response.text().catch(noAnswer));
 }
 
 /**
@@ -75,17 +80,15 @@ function authorized(headers) {
   return text ? {...headers, Authorization: `Bearer ${text}`} : headers;
 }
 
+function noAnswer(failure) {
+  throw failure.name === 'AbortError' ? failure
+    : new ApiError(0, {title: 'No answer', detail: 'This instance does not answer.'});
+}
+
 async function answer(path, options) {
   const sentToken = token.get();
-  let response;
-  try {
-    response = await fetch(new URL(path.replace(/^\//, ''), BASE), {cache: 'no-store', ...options});
-  } catch (failure) {
-    if (failure.name === 'AbortError') {
-      throw failure;
-    }
-    throw new ApiError(0, {title: 'No answer', detail: 'This instance does not answer.'});
-  }
+  const response = await fetch(new URL(path.replace(/^\//, ''), BASE), {cache: 'no-store', ...options})
+    .catch(noAnswer);
   if (response.ok) {
     return response;
   }
@@ -138,7 +141,7 @@ async function run(path, handlers, onState, signal) {
       if (signal.aborted) {
         return;
       }
-      if (failure instanceof ApiError && failure.status >= 400 && failure.status < 500 && failure.status !== 429) {
+      if (failure instanceof ApiError && !failure.isPassing) {
         onState('refused', failure.status);
         return;
       }

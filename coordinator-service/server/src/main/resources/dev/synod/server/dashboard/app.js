@@ -21,6 +21,7 @@ const PAGES = {
 const main = document.getElementById('main');
 let end = () => {};
 let shown = 0;
+let isWatching = false;
 
 /** Reads an address such as `#/locks/ledger?tab=history`. */
 function parse(hash) {
@@ -46,7 +47,7 @@ async function navigate() {
   document.title = [route.name, page?.title, 'Synod'].filter(Boolean).join(' · ');
   mark(route.page);
   if (!page) {
-    replace(main, element('h1', {}, 'There is no such page'), element('a', {href: '#/'}, 'Go to the overview'));
+    main.replaceChildren(element('h1', {}, 'There is no such page'), element('a', {href: '#/'}, 'Go to the overview'));
     return;
   }
   try {
@@ -64,9 +65,30 @@ async function navigate() {
   } catch (failure) {
     console.warn(failure);
     if (turn === shown) {
-      replace(main, element('h1', {}, page.title),
-        element('p', {}, 'This page could not be loaded. Reload it when this instance answers.'));
+      main.replaceChildren(element('h1', {}, page.title),
+        element('p', {}, 'This page could not be loaded. If the instance is away, it loads when that is back.'),
+        element('button', {type: 'button', onclick: () => location.reload()}, 'Try again'));
     }
+    reloadAfterOutage();
+  }
+}
+
+/** A browser never asks again for a module that it could not load, unless the whole page is reloaded. */
+async function reloadAfterOutage() {
+  if (isWatching) {
+    return;
+  }
+  isWatching = true;
+  let wasAway = false;
+  while (!await fetch('dashboard/icon.svg', {cache: 'no-store'}).then(({ok}) => ok, () => false)) {
+    wasAway = true;
+    await new Promise((resolve) => {
+      setTimeout(resolve, api.RETRY_MILLIS);
+    });
+  }
+  isWatching = false;
+  if (wasAway) {
+    location.reload();
   }
 }
 

@@ -19,7 +19,11 @@ function once(file, create) {
     loaded.set(file, new Promise((resolve, reject) => {
       const tag = create();
       tag.addEventListener('load', resolve);
-      tag.addEventListener('error', () => reject(new Error(`${file} cannot be loaded`)));
+      tag.addEventListener('error', () => {
+        loaded.delete(file); // the next page that needs it tries again
+        tag.remove();
+        reject(new Error(`${file} cannot be loaded`));
+      });
       document.head.append(tag);
     }));
   }

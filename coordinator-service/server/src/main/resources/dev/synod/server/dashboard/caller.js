@@ -21,14 +21,10 @@ export async function toggle() {
     changed();
     return;
   }
-  try {
-    await get('/v1/cluster');
+  const needsToken = await get('/v1/cluster').then(() => false, (failure) => failure.status === 401);
+  if (!needsToken) {
     sessionStorage.setItem(OPERATES, 'true');
     changed();
-  } catch (failure) {
-    if (failure.status !== 401) {
-      throw failure;
-    }
   }
 }
 
@@ -65,18 +61,22 @@ export function signIn(why) {
  *
  * @param {string} text the button's text, such as "Break the lock"
  * @param {string} effect what happens then
- * @param {function(string, AbortSignal)} change called with the reason, and a signal that the dialog was closed; a
- *     function without a parameter needs no reason
+ * @param {function(string, AbortSignal, string): unknown} change called with the reason, a signal that the dialog was
+ *     closed, and an idempotency key for this dialog; a function without a parameter needs no reason
+ * @param {string} [confirmation] what the user must tick first, if the change is seldom right
  */
-export function operation(text, effect, change) {
-  return operates() ? element('button', {type: 'button', onclick: () => ask(text, effect, change)}, text) : null;
+export function operation(text, effect, change, confirmation = '') {
+  const onclick = () => ask(text, effect, change, confirmation);
+  return operates() ? element('button', {type: 'button', onclick}, text) : null;
 }
 
-function ask(text, effect, change) {
+function ask(text, effect, change, confirmation) {
   const field = element('input', {id: 'reason', name: 'reason', required: true, maxlength: 256, autocomplete: 'off'});
   const reason = [element('label', {for: 'reason'}, 'Reason, which others can read in the history'), field];
-  open(text, text, [element('p', {}, effect), change.length > 0 ? reason : []],
-    (signal) => change(field.value.trim(), signal).finally(refresh));
+  const box = element('label', {class: 'warning'}, element('input', {type: 'checkbox', required: true}), confirmation);
+  const key = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  open(text, text, [element('p', {}, effect), change.length > 0 ? reason : [], confirmation ? box : []],
+    (signal) => change(field.value.trim(), signal, key).finally(refresh));
 }
 
 /** Sends a change for {@link operation}, with the reason in its query. */
@@ -112,6 +112,9 @@ function open(title, confirm, content, onConfirm) {
     closed.abort();
     dialog.remove();
     dialog = null;
+    if (document.activeElement === document.body) { // the button that opened it is gone
+      document.getElementById('main').focus({preventScroll: true});
+    }
   });
   window.addEventListener('hashchange', () => dialog.close(), {signal: closed.signal}); // it belongs to this page
   document.body.append(dialog);

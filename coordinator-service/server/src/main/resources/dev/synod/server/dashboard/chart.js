@@ -4,6 +4,7 @@ import {script, style} from './assets.js';
 import {element, replace} from './dom.js';
 import {number} from './format.js';
 import {progress} from './live.js';
+import {timeOfDay} from './time.js';
 
 const HEIGHT = 190;
 const LEAST_SECONDS = 30;
@@ -15,11 +16,14 @@ export function writesChart() {
   const section = element('section', {}, title, place);
   let plot = null;
   let isEnded = false;
-  const isLoaded = Promise.all([script('lib/uplot.js'), style('lib/uplot.css')]);
+  let hasFailed = false;
 
   const draw = async () => {
-    await isLoaded;
-    if (isEnded) {
+    hasFailed = false;
+    await Promise.all([script('lib/uplot.js'), style('lib/uplot.css')]).catch(() => {
+      hasFailed = true;
+    });
+    if (isEnded || hasFailed) {
       return;
     }
     plot?.destroy();
@@ -33,6 +37,9 @@ export function writesChart() {
   return {
     section,
     update() {
+      if (hasFailed) {
+        draw();
+      }
       const data = rates();
       plot?.setData(data);
       const now = data[1].at(-1) ?? 0;
@@ -65,7 +72,7 @@ function period(first, last) {
 function options(width) {
   const colours = getComputedStyle(document.documentElement);
   const colour = (name) => colours.getPropertyValue(name).trim();
-  const times = (plot, splits) => splits.map((at) => new Date(at * 1000).toLocaleTimeString('en-GB'));
+  const times = (plot, splits) => splits.map((at) => `${timeOfDay(at * 1000)} UTC`);
   const axis = {stroke: colour('--muted'), grid: {stroke: colour('--line'), width: 1}, ticks: {show: false}};
   return {
     width,
@@ -76,7 +83,7 @@ function options(width) {
       x: {range: (plot, first, last) => period(first, last ?? Date.now() / 1000)},
       y: {range: (plot, least, most) => [0, Math.max(10, most * 1.1)]},
     },
-    axes: [{...axis, space: 90, values: times}, {...axis, size: 44, space: 30}],
+    axes: [{...axis, space: 110, values: times}, {...axis, size: 44, space: 30}],
     series: [{}, {stroke: colour('--series-1'), width: 1.5, fill: `${colour('--series-1')}22`, points: {show: false}}],
   };
 }

@@ -2,11 +2,12 @@
 
 import {role} from './diagram-layout.js';
 import {search} from './diagram-search.js';
+import {timeOfDay} from './time.js';
 
 /**
  * Selects a stretch.
  *
- * @param {string} text positions of the log (`2310..2400`), times of day (`10:52:00..10:53:00`), or words to search
+ * @param {string} text positions of the log (`2310..2400`), times in UTC (`10:52:00..10:53:00`), or words to search
  * @returns {History} the events of the stretch
  */
 export function stretch(history, text) {
@@ -15,9 +16,9 @@ export function stretch(history, text) {
     return history.part(search(history, text, {most: Infinity}).flat());
   }
   const isTime = `${from}${to}`.includes(':');
-  const place = (event) => (isTime ? new Date(event.publishedAt).toLocaleTimeString('en-GB') : event.position);
-  const least = isTime ? from : Number(from);
-  const most = isTime ? `${to}~` : Number(to || Infinity);
+  const place = (event) => (isTime ? timeOfDay(event.publishedAt) : event.position);
+  const least = isTime ? from.replace(/^\d:/, '0$&') : Number(from);
+  const most = isTime ? `${to.replace(/^\d:/, '0$&')}~` : Number(to || Infinity);
   if (Number.isNaN(least) || Number.isNaN(most)) {
     throw new Error('Write two positions, such as 2310..2400, or two times, such as 10:52:00..10:53:00');
   }

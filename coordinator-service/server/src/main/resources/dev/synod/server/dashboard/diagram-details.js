@@ -51,11 +51,11 @@ export function showEvent(panel, history, number, choose) {
       ...[
         ['Process', history.lines[number]],
         ['Topic', element('a', {href: `#/topics/${encodeURIComponent(event.topic)}`}, event.topic)],
-        ['Time', new Date(event.publishedAt).toLocaleString('en-GB')],
+        ['Time', timeOf(event, true)],
         ['Position', String(event.position)],
         ['Lamport time', String(event.stamp.lamport)],
       ].flatMap(([name, value]) => [element('dt', {}, name), element('dd', {}, value)])),
-    event.data === undefined || event.data === null ? null : element('details', {},
+    event.data === undefined || event.data === null ? null : element('details', {'data-key': 'data'},
       element('summary', {}, 'Data'), element('pre', {tabindex: 0}, JSON.stringify(event.data, null, 2))),
     ...sides.map((side) => table(history, side, choose)));
   return `${event.type} ${event.key ?? ''} of ${history.lines[number]}, ${timeOf(event)}. `
@@ -74,7 +74,8 @@ function related(history, number, relation) {
 }
 
 function table(history, {relation, title, help, events}, choose) {
-  return element('details', {class: `diagram-side is-${relation}`, open: relation !== 'concurrent'},
+  const open = relation !== 'concurrent';
+  return element('details', {class: `diagram-side is-${relation}`, 'data-key': relation, open},
     element('summary', {}, title, ' ', element('span', {class: 'muted'}, String(events.length))),
     events.length === 0 ? null : element('table', {},
       element('caption', {class: 'muted'}, help),
@@ -88,18 +89,28 @@ function table(history, {relation, title, help, events}, choose) {
     events.length > SHOWN ? element('p', {class: 'muted'}, `and ${events.length - SHOWN} more`) : null);
 }
 
-/** Shows the matches of a search as a list to step through. */
-export function showMatches(panel, history, matches, current, choose) {
+/**
+ * Shows the matches of a search as a list to step through.
+ *
+ * @param steps of the search: see `parse` in diagram-search.js
+ */
+export function showMatches(panel, history, {matches, steps, current}, choose) {
   replace(panel, matches.length === 0 ? null : element('details', {class: 'diagram-matches', open: true},
     element('summary', {}, 'Found ', element('span', {class: 'muted'}, String(matches.length))),
     element('ol', {}, ...matches.slice(0, SHOWN).map((match, place) => element('li', {},
-      element('button', {type: 'button', 'aria-current': place === current, onclick: () => choose(place)},
-        nameOfMatch(history, match))))),
+      element('button', {type: 'button', 'aria-current': String(place === current), onclick: () => choose(place)},
+        nameOfMatch(history, match, steps))))),
     matches.length > SHOWN ? element('p', {class: 'muted'}, `and ${matches.length - SHOWN} more`) : null));
 }
 
 /** Shows how two stretches differ. */
 export function showDifferences(panel, histories, {missing, orders}, choose) {
+  const empty = ['A', 'B'].filter((_, side) => histories[side].size === 0);
+  if (empty.length > 0) {
+    replace(panel, element('h2', {}, `Nothing found for ${empty.join(' and ')}`),
+      element('p', {class: 'muted'}, 'None of the loaded events fits. Check the spelling, or load older events.'));
+    return;
+  }
   const items = [
     ...missing.flatMap((events, side) => events.map((number) => ({
       side, number, text: `only in ${'AB'[side]}: ${nameOf(histories[side], number)}`}))),
@@ -113,15 +124,18 @@ export function showDifferences(panel, histories, {missing, orders}, choose) {
     element('p', {class: 'muted'}, 'Compared are the types of events, the applications that made them, and what '
       + 'happened before what. Names of instances and times do not count.'),
     element('ol', {class: 'diagram-matches'}, ...items.slice(0, SHOWN).map(({side, number, text}) => element('li', {},
-      element('button', {type: 'button', onclick: () => choose(side, number)}, text)))));
+      element('button', {type: 'button', onclick: () => choose(side, number)}, text)))),
+    items.length > SHOWN ? element('p', {class: 'muted'}, `and ${items.length - SHOWN} more`) : null);
 }
 
-/** The types, and the key once if it is the same. */
-function nameOfMatch(history, match) {
+/** The types with how they relate, the key once if it is the same, and what is missing. */
+function nameOfMatch(history, match, steps) {
   const keys = new Set(match.map((number) => history.events[number].key ?? ''));
-  return keys.size > 1
-    ? match.map((number) => nameOf(history, number)).join(' → ')
-    : `${match.map((number) => history.events[number].type).join(' → ')} ${[...keys][0]}`;
+  const named = match.map((number, i) => ({'->': ' → ', '||': ' concurrent with '}[steps[i].relation] ?? '')
+    + (keys.size > 1 ? nameOf(history, number) : history.events[number].type)).join('');
+  const {isMissing, relation, words} = steps.at(-1);
+  const missing = isMissing ? `, and no ${words.join(' ')} ${relation === '->' ? 'after it' : 'concurrent'}` : '';
+  return `${keys.size > 1 ? named : `${named} ${[...keys][0]}`.trim()}${missing}`;
 }
 
 function nameOf(history, number) {

@@ -8,8 +8,9 @@ const ENDS = ['session.expired', 'session.closed'];
 /**
  * Places the events of a history.
  *
- * Columns follow the order of the cluster's log. Events share a column only if they are concurrent. So an arrow always
- * points to the right, and new events never move older ones.
+ * Columns follow the order of the cluster's log. Events share a column only if they are concurrent, and of the same
+ * second. So an arrow always points to the right, the time above a column is that of all its events, and new events
+ * never move older ones.
  */
 export class Layout {
   constructor(history) {
@@ -72,9 +73,10 @@ function columns(history) {
   const found = new Array(history.size);
   let column = 0;
   let first = 0;
+  const seconds = history.events.map(({publishedAt}) => Math.floor(Date.parse(publishedAt) / 1000));
   for (let event = 0; event < history.size; event++) {
     for (let other = first; other < event; other++) {
-      if (history.isBefore(other, event)) {
+      if (seconds[other] !== seconds[event] || history.isBefore(other, event)) {
         column++;
         first = event;
         break;

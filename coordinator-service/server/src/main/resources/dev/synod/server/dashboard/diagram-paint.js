@@ -2,6 +2,7 @@
 // only what is in view, in few paths, so that thousands of events move smoothly.
 
 import {widthOf} from './diagram-pens.js';
+import {otherDay, timeOfDay} from './time.js';
 
 /** The height of the row with the times, and the width of the column with the processes. */
 export const HEADER = {height: 26, width: 148};
@@ -58,23 +59,28 @@ function line(path, x1, y1, x2, y2) {
 
 /** The times above the columns, as many as there is room for. If few seconds are in view, with milliseconds. */
 function timesOf({layout, view}) {
-  const every = Math.max(1, Math.ceil(92 / view.step));
+  const {events} = layout.history;
+  const hasDays = events.length > 0 && otherDay(events[0].publishedAt) !== '';
+  const every = Math.max(1, Math.ceil((hasDays ? 170 : 100) / view.step));
   const first = Math.ceil(Math.max(0, view.firstColumn) / every) * every;
   const ticks = [];
   for (let column = first; column <= Math.min(view.lastColumn, layout.width - 1); column += every) {
-    if (view.isNarrow || view.x(column) > HEADER.width + 30) {
-      ticks.push({x: view.x(column), event: layout.history.events[layout.firstFrom(column)]});
+    if (view.isNarrow || view.x(column) > HEADER.width + (hasDays ? 68 : 38)) {
+      ticks.push({x: view.x(column), events: events.slice(layout.firstFrom(column), layout.firstFrom(column + 1))});
     }
   }
   const seconds = ticks.length < 2 ? 0
-    : (Date.parse(ticks.at(-1).event.publishedAt) - Date.parse(ticks[0].event.publishedAt)) / 1000;
-  return ticks.map(({x, event}) => ({x, text: timeOf(event, seconds < ticks.length)}));
+    : (Date.parse(ticks.at(-1).events[0].publishedAt) - Date.parse(ticks[0].events[0].publishedAt)) / 1000;
+  return ticks.map(({x, events: [event, ...others]}) => {
+    const isExact = seconds < ticks.length && others.every((other) => other.publishedAt === event.publishedAt);
+    return {x, text: timeOf(event, isExact)};
+  });
 }
 
-/** Returns the time of day, such as `10:52:20` or `10:52:20.417`. */
-export function timeOf(event, isExact = false) {
-  const time = new Date(event.publishedAt);
-  return time.toLocaleTimeString('en-GB') + (isExact ? `.${String(time.getMilliseconds()).padStart(3, '0')}` : '');
+/** Returns a time such as `10:52:20 UTC` or `10:52:20.417 UTC`, with the date if that is not today. */
+export function timeOf({publishedAt}, isExact = false) {
+  const millis = isExact ? new Date(publishedAt).toISOString().slice(-5, -1) : '';
+  return `${otherDay(publishedAt)} ${timeOfDay(publishedAt)}${millis} UTC`.trimStart();
 }
 
 /** The past and the future of the chosen event, as a light cone: its edge goes from line to line. */
@@ -338,7 +344,7 @@ function paintHeader(pen, {view, colours}, {name, opened}, y) {
   const hasTwoRows = !view.isNarrow && view.rowHeight >= 32 && opened;
   const style = {fill: colours.text, weight: 600, size: 12, halo: view.isNarrow ? colours.surface : undefined};
   if (view.isNarrow) {
-    pen.text(name, 6, y - view.rowHeight / 2 + 13, {...style, size: 11});
+    pen.text(shortened(name, view.width / 2), 6, y - view.rowHeight / 2 + 13, {...style, size: 11});
     return;
   }
   pen.text(shortened(name, HEADER.width - 20), 12, hasTwoRows ? y : y + 4, style);

@@ -55,10 +55,13 @@ export function search(history, text, {sameKey = false, most = MOST_MATCHES} = {
   const pattern = new Pattern(history, sameKey, steps.map((step) =>
     ({...step, candidates: matching(history, texts, step.words), followers: new Map()})));
   const found = [];
+  const seen = new Set(); // `paid || paid` meets each race from both sides
   for (const match of pattern.matches([])) {
-    if (found.push(match) >= most) {
+    const events = match.toSorted().join();
+    if (!seen.has(events) && found.push(match) >= most) {
       break;
     }
+    seen.add(events);
   }
   return found;
 }

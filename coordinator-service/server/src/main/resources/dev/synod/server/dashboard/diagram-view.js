@@ -79,6 +79,8 @@ export class DiagramView {
     const isFirst = this.layout === null;
     const follows = !isFirst && this.#columnAt(this.width) >= this.layout.width - 1;
     const moved = isFirst || !this.width ? 0 : this.#movedIn(layout);
+    const hovered = this.layout?.history.events[this.state.hovered]?.id;
+    this.#showTip(null);
     this.layout = layout;
     this.state = {...this.state, chosen: null, relations: null, hovered: null, matches: new Set()};
     if (this.width) {
@@ -91,6 +93,7 @@ export class DiagramView {
         this.#pan(-moved * STEP * this.transform.k, 0);
       }
     }
+    this.#showTip(layout.history.numbers.get(hovered) ?? null);
     this.#draw();
   }
 

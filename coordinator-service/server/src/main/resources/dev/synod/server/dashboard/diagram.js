@@ -6,7 +6,7 @@ import {showDifferences, showEvent, showMatches, showOverview} from './diagram-d
 import {save, shiviz} from './diagram-export.js';
 import {History} from './diagram-history.js';
 import {Layout} from './diagram-layout.js';
-import {search} from './diagram-search.js';
+import {MOST_MATCHES, parse, search} from './diagram-search.js';
 import {TopicEvents} from './diagram-source.js';
 import {DiagramView} from './diagram-view.js';
 
@@ -31,6 +31,7 @@ class DiagramPage {
     this.query = route.query;
     this.topics = route.query.getAll('topic');
     this.matches = [];
+    this.steps = [];
     this.match = -1;
     this.ends = [];
     this.connection = 'live';
@@ -51,12 +52,18 @@ class DiagramPage {
     this.only = element('input', {
       type: 'checkbox', checked: query.get('show') === 'found' || query.has('key'), onchange: () => this.#search()});
     this.found = element('span', {class: 'diagram-found muted', role: 'status'});
-    this.topicMenu = element('details', {class: 'diagram-menu'}, element('summary', {}, 'Topics'));
+    this.topicMenu = element('details', {class: 'diagram-menu', onkeydown: ({key}) => {
+      if (key === 'Escape') {
+        this.topicMenu.open = false;
+        this.topicMenu.firstChild.focus();
+      }
+    }}, element('summary', {}, 'Topics'));
     this.older = button('Older', 'Load older events', () => this.#loadOlder());
     this.stretches = ['a', 'b'].map((name) => element('input', {
       type: 'search', value: query.get(name) ?? '', 'aria-label': `Stretch ${name.toUpperCase()}`,
       placeholder: name === 'a' ? 'A: key=order-7, or 10:52:00..10:53:00' : 'B: key=order-8',
       onchange: () => this.#compare()}));
+    this.tools = element('fieldset', {class: 'diagram-tools', disabled: true, 'aria-label': 'Tools', tabindex: -1});
     this.comparison = element('div', {class: 'diagram-bar', hidden: !query.get('a')},
       element('span', {}, 'Compare'), this.stretches[0], element('span', {}, 'with'), this.stretches[1]);
     this.panel = element('div', {});
@@ -68,18 +75,19 @@ class DiagramPage {
       element('div', {class: 'diagram-bar'}, this.topicMenu, this.find,
         element('label', {title: 'All events of a match have the same key'}, this.sameKey, ' same key'),
         element('label', {title: 'Draw only the events that are found'}, this.only, ' only these'), this.found,
-        element('span', {class: 'diagram-tools'},
-          this.older,
-          button('Compare', 'Compare two stretches', () => this.#toggleComparison()),
-          button('−', 'Zoom out', () => this.#shown().forEach((view) => view.zoomBy(1 / 1.4))),
-          button('+', 'Zoom in', () => this.#shown().forEach((view) => view.zoomBy(1.4))),
-          button('All', 'Show all events', () => this.#shown().forEach((view) => view.fit())),
-          button('SVG', 'Save as SVG', () => this.#saveSvg()),
-          button('ShiViz', 'Save for ShiViz', () => save('synod.shiviz.txt', shiviz(this.history), 'text/plain')))),
+        this.tools),
       this.comparison, this.status,
       element('div', {class: 'diagram-body'}, this.views,
         element('aside', {class: 'diagram-panel', 'aria-label': 'Details', tabindex: 0}, this.list, this.panel)),
       this.announced = element('div', {class: 'diagram-spoken', 'aria-live': 'polite'}));
+    this.tools.append(
+      this.older,
+      button('Compare', 'Compare two stretches', () => this.#toggleComparison()),
+      button('−', 'Zoom out', () => this.#shown().forEach((view) => view.zoomBy(1 / 1.4))),
+      button('+', 'Zoom in', () => this.#shown().forEach((view) => view.zoomBy(1.4))),
+      button('All', 'Show all events', () => this.#shown().forEach((view) => view.fit())),
+      button('SVG', 'Save as SVG', () => this.#saveSvg()),
+      button('ShiViz', 'Save for ShiViz', () => save('synod.shiviz.txt', shiviz(this.history), 'text/plain')));
   }
 
   async start() {
@@ -99,6 +107,7 @@ class DiagramPage {
       this.source = new TopicEvents(this.api, this.topics);
       const note = await this.#load();
       if (!this.isEnded) {
+        this.tools.disabled = false;
         this.#refresh();
         this.#restore();
         this.#tell(note || this.status.textContent);
@@ -109,12 +118,16 @@ class DiagramPage {
       if (!(failure instanceof this.api.ApiError)) {
         throw failure;
       }
+      if (failure.isPassing && !this.isEnded) {
+        this.restarting = setTimeout(() => this.start(), this.api.RETRY_MILLIS);
+      }
     }
   }
 
   end() {
     this.isEnded = true;
     clearTimeout(this.describing);
+    clearTimeout(this.restarting);
     this.ends.forEach((end) => end());
     this.view.end();
     this.compared?.forEach((view) => view.end());
@@ -124,6 +137,9 @@ class DiagramPage {
     if (state !== this.connection) {
       this.connection = state;
       this.#tell(state === 'lost' ? 'This instance does not answer. The diagram shows what was loaded before.' : '');
+      if (state === 'live' && !this.compared) {
+        this.#refresh(); // some topics may have been read before another failed
+      }
     }
   }
 
@@ -162,24 +178,34 @@ class DiagramPage {
   }
 
   async #loadOlder() {
+    this.tools.focus(); // a disabled button would lose the focus
     this.older.disabled = true;
-    await this.source.loadOlder();
-    this.#refresh();
+    try {
+      await this.source.loadOlder();
+      this.#compare();
+    } catch (failure) {
+      this.older.disabled = false;
+      this.#tell(failure.message);
+    }
+    if (document.activeElement === this.tools) {
+      this.older.focus();
+    }
   }
 
   #showTopics(offered) {
-    const other = element('input', {'aria-label': 'Another topic', placeholder: 'Another topic', onkeydown: (event) => {
-      if (event.key === 'Enter' && other.value.trim()) {
-        this.#go([...this.topics, other.value.trim()]);
-      }
-    }});
+    const other = element('input', {'aria-label': 'Another topic', placeholder: 'Another topic'});
     const names = [...new Set([...offered, ...this.topics])].sort();
     const boxes = names.map((topic) => element('label', {},
       element('input', {type: 'checkbox', checked: this.topics.includes(topic), value: topic}), ' ', topic));
-    replace(this.topicMenu,
-      element('summary', {}, this.topics.length === 1 ? this.topics[0] : `${this.topics.length} topics`),
-      element('div', {}, ...boxes, other, element('button', {type: 'button', class: 'primary', onclick: () =>
-        this.#go([...this.topicMenu.querySelectorAll(':checked')].map((box) => box.value))}, 'Show')));
+    const onsubmit = (event) => {
+      event.preventDefault();
+      const wanted = [...this.topicMenu.querySelectorAll(':checked'), other].map(({value}) => value.trim());
+      this.#go([...new Set(wanted.filter(Boolean))]);
+    };
+    this.topicMenu.replaceChildren(
+      element('summary', {},
+        this.topics.length === 1 ? this.topics[0] : `${this.topics.length} of ${names.length} topics`),
+      element('form', {onsubmit}, ...boxes, other, element('button', {class: 'primary'}, 'Show')));
   }
 
   /** Shows other topics: that is another address. */
@@ -239,34 +265,44 @@ class DiagramPage {
     if (this.chosen === undefined) {
       showOverview(this.panel, {history: this.history, layout: this.layout, hasOlder: this.source.hasOlder});
     } else {
-      this.announced.textContent = showEvent(this.panel, this.history, this.chosen, (other) => this.#choose(other));
+      replace(this.announced, showEvent(this.panel, this.history, this.chosen, (other) => this.#choose(other)));
     }
   }
 
   /** Marks the events that are searched for, or draws only these. */
   #search() {
-    const isOnly = this.only.checked;
-    let matches = [];
-    try {
-      matches = search(this.all, this.find.value, {
-        sameKey: this.sameKey.checked, most: isOnly ? MOST_DRAWN : undefined});
-      this.found.textContent = this.find.value.trim() ? `${matches.length} found` : '';
-    } catch (mistake) {
-      this.found.textContent = mistake.message;
+    if (!this.all) {
+      return; // it searches when the events are loaded
     }
-    const drawn = isOnly && matches.length > 0 ? this.all.part(matches.flat()) : this.all;
+    const isOnly = this.only.checked;
+    const most = isOnly ? MOST_DRAWN : MOST_MATCHES;
+    const named = (match) => match?.map((event) => this.history.events[event].id).join();
+    const current = named(this.matches[this.match]);
+    let matches = [];
+    let isSearch = this.find.value.trim() !== '';
+    try {
+      matches = search(this.all, this.find.value, {sameKey: this.sameKey.checked, most});
+      this.steps = parse(this.find.value).steps;
+      replace(this.found, isSearch && `${matches.length}${matches.length === most ? ' or more' : ''} found`);
+    } catch (mistake) {
+      isSearch = false;
+      replace(this.found, mistake.message);
+    }
+    const drawn = isOnly && isSearch ? this.all.part(matches.flat()) : this.all;
     if (drawn !== this.history) {
       this.#draw(drawn);
     }
     this.matches = matches.map((match) => match.map((event) => drawn.numbers.get(this.all.events[event].id)));
-    this.match = this.matches.findIndex((match) => match.at(-1) === this.chosen);
+    const ofChosen = this.matches.filter((match) => match.at(-1) === this.chosen);
+    this.match = this.matches.indexOf(ofChosen.find((match) => named(match) === current) ?? ofChosen[0]);
     this.view.mark({matches: new Set(isOnly ? [] : this.matches.flat())});
     this.#showMatches();
     this.#address();
   }
 
   #showMatches() {
-    showMatches(this.list, this.history, this.matches, this.match, (place) => this.#step(place - this.match));
+    const found = {matches: this.matches, steps: this.steps, current: this.match};
+    showMatches(this.list, this.history, found, (place) => this.#step(place - this.match));
   }
 
   /** Goes to another match, and chooses its last event. */
@@ -304,12 +340,14 @@ class DiagramPage {
 
   /** Draws two stretches one above the other, or all events again if one of the two is not named. */
   #compare() {
-    this.#address();
+    if (!this.all) {
+      return;
+    }
     this.compared?.forEach((view) => view.end());
     this.compared = null;
+    this.views.replaceChildren(this.view.element);
+    this.#refresh();
     if (this.stretches.some((input) => !input.value.trim())) {
-      this.views.replaceChildren(this.view.element);
-      this.#refresh();
       return;
     }
     try {

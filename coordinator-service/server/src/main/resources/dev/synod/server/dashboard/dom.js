@@ -9,10 +9,20 @@ const HANDLERS = ['onclick', 'oninput', 'onchange', 'onsubmit', 'onkeydown'];
  * @param children elements and texts, also in arrays; null is left out
  */
 export function element(tag, attributes = {}, ...children) {
-  const node = document.createElement(tag);
+  return fill(document.createElement(tag), attributes, children);
+}
+
+/** As {@link element}, for SVG. */
+export function shape(tag, attributes = {}, ...children) {
+  return fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+}
+
+function fill(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') {
-      node[name] = value;
+      node[name] = (event) => {
+        value(event); // a handler that returns false would cancel the key or the click
+      };
       node.hasHandlers = true;
     } else if (value !== null && value !== undefined && value !== false) {
       node.setAttribute(name, value === true ? '' : value);
@@ -23,14 +33,24 @@ export function element(tag, attributes = {}, ...children) {
 }
 
 function flat(children) {
-  return children.flat(Infinity).filter((child) => child !== null && child !== undefined && child !== false);
+  return children.flat(Infinity).filter((child) => ![null, undefined, false, ''].includes(child));
 }
 
 /**
  * Makes the children of `parent` equal to `children`, with as few changes as possible. Children with the attribute
- * `data-key` keep their node when they move. The content of an element with `data-own` is left alone.
+ * `data-key` keep their node when they move. The content of an element with `data-own` is left alone, and so is
+ * whether a `details` is open. If the focused element goes, the nearest part around it that can gets the focus.
  */
 export function replace(parent, ...children) {
+  const focused = document.activeElement;
+  const around = parent.contains(focused) ? focused.parentElement.closest('[tabindex]') : null;
+  merge(parent, children);
+  if (around && (document.activeElement !== focused || focused.disabled)) {
+    (focused.isConnected && !focused.disabled ? focused : around).focus({preventScroll: true});
+  }
+}
+
+function merge(parent, children) {
   const fresh = flat(children).map((child) => (child instanceof Node ? child : document.createTextNode(child)));
   const keys = new Set(fresh.map((child) => child.dataset?.key));
   const keyed = new Map();
@@ -72,6 +92,9 @@ function update(old, wanted) {
     }
     return;
   }
+  if (old.nodeName === 'DETAILS') {
+    wanted.open = old.open;
+  }
   for (const {name} of [...old.attributes]) {
     if (!wanted.hasAttribute(name)) {
       old.removeAttribute(name);
@@ -89,6 +112,6 @@ function update(old, wanted) {
     old.hasHandlers = wanted.hasHandlers;
   }
   if (!wanted.hasAttribute('data-own')) {
-    replace(old, ...wanted.childNodes);
+    merge(old, [...wanted.childNodes]);
   }
 }

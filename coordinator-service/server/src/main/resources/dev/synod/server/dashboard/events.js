@@ -1,7 +1,7 @@
 // The cluster's own events in words, and the history of one thing.
 
 import {element, replace} from './dom.js';
-import {link, moment, since} from './format.js';
+import {at, exactDuration, lasted, link, since} from './format.js';
 
 const READ_AT_ONCE = 1000;
 const SHOWN = 50;
@@ -11,7 +11,7 @@ const lock = (data) => link('lock', data.lock);
 const session = (data) => link('session', data.session ?? data.id);
 const election = (data) => link('election', data.election);
 const job = (data) => link('job', data.job);
-const run = (data) => [job(data), ' for ', moment(data.firing)];
+const run = (data) => [job(data), ' for ', at(data.firing)];
 
 /** The tone and the words of each type of event. */
 const SENTENCES = {
@@ -30,8 +30,13 @@ const SENTENCES = {
   'leader.elected': ['good', (data) => [session(data), ' leads ', election(data)]],
   'leader.revoked': ['warning', (data) => [session(data), ' no longer leads ', election(data)]],
   'run.claimed': ['good', (data) => [session(data), ' runs ', run(data)]],
-  'run.finished': ['muted', (data) => [session(data), ' finished ', run(data), `: ${data.state}`]],
-  'run.abandoned': ['bad', (data) => [session(data), ' ended during ', run(data)]],
+  'run.finished': ['muted', (data) => [session(data), ' finished ', run(data), `: ${data.state}`,
+    ` after ${exactDuration(lasted(data))}`]],
+  'run.abandoned': ['bad', (data) => [session(data), ' left ', run(data), ' without a result']],
+  'run.requested': ['warning', (data) => (data.retry > 0
+    ? [`Retry ${data.retry} of `, run(data), ' is due at ', at(data.notBefore)]
+    : ['A run of ', run(data), ' was requested'])],
+  'run.cancelled': ['warning', (data) => ['The waiting run of ', run(data), ' was dropped']],
   'job.paused': ['warning', (data) => ['The job ', job(data), ' was paused']],
   'job.resumed': ['good', (data) => ['The job ', job(data), ' was resumed']],
   'member.added': ['muted', (data) => [`Node ${data.id} is a member: ${data.role}`]],
@@ -40,18 +45,31 @@ const SENTENCES = {
   'change.asked': ['muted', (data) => [`An operator asked: ${data.change} node ${data.id}`]],
 };
 
+/** The words for what a process usually does itself, if somebody else did it. "by" and the name follow. */
+const FORCED = {
+  'session.closed': (data) => [session(data), ' was ended'],
+  'lock.released': SENTENCES['lock.broken'][1],
+  'lock.abandoned': (data) => [session(data), ' was taken out of the queue for the lock ', lock(data)],
+  'delay.lifted': (data) => ['The delay of the lock ', lock(data), ' was lifted'],
+  'candidate.withdrawn': (data) => [session(data), ' was removed from the election ', election(data)],
+  'leader.elected': (data) => [session(data), ' leads ', election(data), ' after a change'],
+  'leader.revoked': (data) => ['The lead of ', election(data), ' was taken from ', session(data)],
+  'run.abandoned': (data) => ['The run of ', run(data), ' was taken from ', session(data)],
+};
+
 /** An event in words, with who forced it and why. */
 export function sentence(event) {
   const [, words] = SENTENCES[event.type] ?? [null, () => [event.type, ' ', event.key ?? '']];
   const data = event.data ?? {};
   const forced = data.by ? element('span', {class: 'muted'}, ` by ${data.by}${data.reason ? `: ${data.reason}` : ''}`)
     : null;
-  return [...words(data), forced];
+  return [...(forced && FORCED[event.type] || words)(data), forced];
 }
 
 function tone(event) {
   const failed = event.type === 'run.finished' && event.data?.state === 'failed';
-  return failed ? 'bad' : SENTENCES[event.type]?.[0] ?? 'muted';
+  const isForced = event.data?.by && event.type !== 'leader.elected' && FORCED[event.type];
+  return failed || isForced ? 'bad' : SENTENCES[event.type]?.[0] ?? 'muted';
 }
 
 function age(event) {
@@ -77,13 +95,13 @@ export function eventList(events) {
  *
  * @param {string} topic such as `synod.locks`
  * @param {string} key the thing's name
- * @param {function(object): boolean} concerns leaves out events with the same key about something else
  * @returns {function()} looks for newer events
  */
-export function history(place, api, topic, key, concerns = () => true) {
+export function history(place, api, topic, key) {
   const found = [];
   let next = null;
   let isForbidden = false;
+  let hasOlder = false;
   const read = async () => {
     try {
       let page;
@@ -94,11 +112,13 @@ export function history(place, api, topic, key, concerns = () => true) {
         }
         page = await api.get(`/v1/topics/${topic}/events?${query}`);
         const newest = found[0]?.sequence ?? 0; // after a 410, a balancer may ask a node that has deleted less
-        found.unshift(...page.events.filter((event) => event.sequence > newest).filter(concerns).toReversed());
+        found.unshift(...page.events.filter((event) => event.sequence > newest).toReversed());
+        hasOlder ||= found.length > SHOWN;
         found.length = Math.min(found.length, SHOWN);
         next = page.next;
       } while (page.events.length === READ_AT_ONCE);
-      replace(place, found.length ? eventList(found) : element('p', {class: 'muted'}, 'Nothing is stored.'));
+      replace(place, found.length ? eventList(found) : element('p', {class: 'muted'}, 'Nothing is stored.'),
+        hasOlder && element('p', {class: 'muted more'}, `These are the newest ${SHOWN}. The diagram has older ones.`));
     } catch (failure) {
       isForbidden = failure.status === 403;
       if (failure.status === 410 && next !== null) { // the cluster has deleted all that was read

@@ -2,6 +2,7 @@
 
 import {path} from './api.js';
 import {element} from './dom.js';
+import {localTime, moment} from './time.js';
 
 const STEPS = [[86_400_000, 'day'], [3_600_000, 'h'], [60_000, 'min'], [1_000, 's']];
 
@@ -32,6 +33,20 @@ export function duration(millis) {
   return isExact ? text : `${text} ${rest} ${STEPS[at + 1][1]}`;
 }
 
+/** For the time that work took: such as "240 ms", "11 s", "2 min 5 s". */
+export function exactDuration(millis) {
+  if (millis < 10_000) {
+    return millis < 1000 ? `${millis} ms` : `${Math.floor(millis / 100) / 10} s`;
+  }
+  const seconds = Math.floor(millis / 1000) % 60;
+  return millis > 60_000 && millis < 3_600_000 && seconds > 0 ? `${duration(millis)} ${seconds} s` : duration(millis);
+}
+
+/** For how many milliseconds a run has lasted. The clocks of nodes differ, so it could seem negative. */
+export function lasted({claimedAt, finishedAt}) {
+  return Math.max(0, (finishedAt ? Date.parse(finishedAt) : Date.now()) - Date.parse(claimedAt));
+}
+
 export function bytes(count) {
   return count < 1_000_000 ? `${number(Math.ceil(count / 1000))} kB` : `${number(Math.round(count / 1e5) / 10)} MB`;
 }
@@ -45,12 +60,9 @@ function elapsed(instant) {
   return duration(Math.max(0, Date.now() - Date.parse(instant)));
 }
 
-/** A wall-clock time in the user's zone, with the date if that is not today. */
-export function moment(instant) {
-  const at = new Date(instant);
-  const time = at.toLocaleTimeString('en-GB');
-  const isToday = at.toDateString() === new Date().toDateString();
-  return isToday ? time : `${at.toLocaleDateString('en-GB', {day: 'numeric', month: 'short'})} ${time}`;
+/** A wall-clock time. Its tooltip has the user's zone. */
+export function at(instant) {
+  return element('time', {datetime: instant, title: localTime(instant)}, moment(instant));
 }
 
 setInterval(() => {

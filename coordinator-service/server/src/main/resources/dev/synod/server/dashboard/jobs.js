@@ -2,9 +2,10 @@
 
 import {operation} from './caller.js';
 import {element} from './dom.js';
-import {link, moment, number, since} from './format.js';
+import {link, number, since} from './format.js';
 import {showList} from './list.js';
 import {facts, showThing} from './thing.js';
+import {moment} from './time.js';
 
 const TONES = {claimed: 'good', succeeded: '', skipped: 'muted', failed: 'bad', abandoned: 'bad'};
 const WORDS = {claimed: 'runs now', abandoned: 'its process ended'};

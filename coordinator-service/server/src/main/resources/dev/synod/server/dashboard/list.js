@@ -5,6 +5,10 @@ import {number} from './format.js';
 import {READ_AGAIN_MILLIS, follow} from './live.js';
 
 const LIMIT = 100;
+
+/** A list in another order than by name has one page in the API, with at most so many entries. */
+const MOST_SORTED = 1000;
+
 const TYPING_MILLIS = 60;
 
 /** A list is read again after so many times the time that reading took: with many entries, each costs the instance. */
@@ -32,6 +36,7 @@ export function showList(main, route, api, list) {
   const unfollow = follow((message) => page.heard(message), () => page.reading ?? page.read());
   return () => {
     unfollow();
+    clearTimeout(page.typing);
     page.reading?.abort();
   };
 }
@@ -44,14 +49,14 @@ class ListPage {
     this.sort = route.query.get('sort') ?? 'name';
     this.search = route.query.get('search') ?? '';
     this.prefix = route.query.get('prefix') ?? '';
-    this.after = []; // the last name of each page before this one
+    this.before = []; // for each page before this one, its `count` of entries and its `next`
     this.reading = null;
     this.readAt = 0;
     this.took = 0;
     this.isStale = false;
     this.table = element('div', {class: 'table cards'});
     this.count = element('p', {class: 'muted', role: 'status'});
-    this.moves = element('div', {class: 'buttons'});
+    this.moves = element('div', {class: 'buttons', tabindex: -1});
   }
 
   elements() {
@@ -76,6 +81,7 @@ class ListPage {
     } catch (failure) {
       if (failure.name !== 'AbortError') {
         replace(this.table, refusal(failure, this));
+        replace(this.count);
         replace(this.moves);
       }
     } finally {
@@ -85,30 +91,45 @@ class ListPage {
     }
   }
 
-  draw(entries, next) {
+  /** How many entries the earlier pages have. */
+  get skipped() {
+    return this.before.reduce((sum, {count}) => sum + count, 0);
+  }
+
+  draw(all, next) {
+    const {skipped} = this;
+    const isSorted = this.sort !== 'name';
+    const entries = isSorted ? all.slice(skipped, skipped + LIMIT) : all;
+    if (entries.length === 0 && this.before.pop()) { // all of this page are gone
+      this.read();
+      return;
+    }
     replace(this.table, entries.length ? table(this.list, entries) : element('p', {class: 'empty'},
       !this.search ? this.list.nothing : this.list.prefixOf
         ? `Nothing has a ${this.list.prefixOf} that begins with "${this.search}".`
         : `No name contains "${this.search}".`));
-    const first = this.after.length * LIMIT + 1;
-    const hasPages = Boolean(next) || this.after.length > 0;
-    replace(this.count, hasPages && entries.length ? `${number(first)} to ${number(first + entries.length - 1)}` : '');
-    this.moves.hidden = !hasPages;
+    const last = skipped + entries.length;
+    const hasNext = isSorted ? all.length > last : Boolean(next);
+    const range = `${number(skipped + 1)} to ${number(last)}`;
+    replace(this.count, hasNext ? `${range}, and there are more`
+      : isSorted && last === MOST_SORTED ? `${range}. This order shows no more: search, or order by name`
+        : skipped > 0 ? `${range} of ${number(last)}` : last > 0 && `${number(last)} in all`);
+    this.moves.hidden = !hasNext && skipped === 0;
     replace(this.moves,
-      this.move('Previous', this.after.length > 0, () => this.after.pop()),
-      this.move('Next', Boolean(next), () => this.after.push(next)));
+      this.move('Previous', skipped > 0, this.before.slice(0, -1)),
+      this.move('Next', hasNext, [...this.before, {count: entries.length, next}]));
   }
 
-  move(text, isPossible, change) {
+  move(text, isPossible, before) {
     return element('button', {type: 'button', disabled: !isPossible, onclick: () => {
-      change();
+      this.before = before;
       this.read();
     }}, text);
   }
 
   /** Changes what is listed, and the page's address with it. */
   change(wanted) {
-    Object.assign(this, wanted, {after: []});
+    Object.assign(this, wanted, {before: []});
     const sort = this.sort === 'name' ? '' : this.sort;
     const shown = new URLSearchParams(
       Object.entries({search: this.search, prefix: this.prefix, sort}).filter(([, text]) => text));
@@ -127,10 +148,11 @@ class ListPage {
   }
 }
 
-function query({list, search, sort, prefix, after}) {
-  const query = new URLSearchParams({limit: LIMIT, consistency: 'local'});
+function query({list, search, sort, prefix, before, skipped}) {
+  const limit = sort === 'name' ? LIMIT : Math.min(MOST_SORTED, skipped + LIMIT + 1);
+  const query = new URLSearchParams({limit, consistency: 'local'});
   const names = list.prefixOf ? {prefix: search || prefix} : {search, prefix};
-  for (const [name, value] of Object.entries({...names, after: after.at(-1)})) {
+  for (const [name, value] of Object.entries({...names, after: before.at(-1)?.next})) {
     if (value) {
       query.set(name, value);
     }
@@ -142,14 +164,13 @@ function query({list, search, sort, prefix, after}) {
 }
 
 function controls(list, page) {
-  let typing;
   return element('form', {class: 'controls', role: 'search', onsubmit: (event) => event.preventDefault()},
     element('input', {
       type: 'search', value: page.search, 'aria-label': `Search ${list.title.toLowerCase()}`,
       placeholder: list.prefixOf ? `Beginning of the ${list.prefixOf}` : 'Search names',
       autocomplete: 'off', spellcheck: 'false', oninput: (event) => {
-        clearTimeout(typing);
-        typing = setTimeout(() => page.change({search: event.target.value.trim()}), TYPING_MILLIS);
+        clearTimeout(page.typing);
+        page.typing = setTimeout(() => page.change({search: event.target.value.trim()}), TYPING_MILLIS);
       }}),
     list.orders && element('label', {}, 'Order ', element('select',
       {onchange: (event) => page.change({sort: event.target.value})},

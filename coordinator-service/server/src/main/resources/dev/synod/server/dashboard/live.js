@@ -9,6 +9,7 @@ const followers = new Map();
 let end = null;
 let latest = null;
 let polling;
+let wasLost = false;
 
 /** A caller may lack the right to the topics that tell of changes. So everything is read again after this time. */
 export const READ_AGAIN_MILLIS = 10_000;
@@ -22,7 +23,8 @@ export const recent = [];
 /**
  * Calls `onNews(message)` once a second with what GET /v1/cluster/stream sends, and at once with the newest message.
  *
- * @param {function()} readAgain called after the user's own operation, and regularly if the stream is forbidden
+ * @param {function()} readAgain called after the user's own operation or an outage, and regularly if the stream is
+ *     forbidden
  * @returns {function()} ends this
  */
 export function follow(onNews, readAgain = () => {}) {
@@ -40,6 +42,7 @@ export function start() {
   }
   recent.length = 0;
   end = stream('/v1/cluster/stream', {cluster: receive}, (state, status) => {
+    wasLost ||= state === 'lost';
     showState(status === 403 ? 'forbidden' : state);
     if (status === 403) {
       polling = setInterval(refresh, READ_AGAIN_MILLIS);
@@ -60,6 +63,11 @@ function stop() {
 
 function receive(message) {
   latest = message;
+  if (wasLost) {
+    wasLost = false;
+    recent.length = 0; // a new stream begins with the newest changes again
+    refresh();
+  }
   const {database, president, chosenThrough} = message.cluster;
   if (database) {
     showState(database.obstacle ? 'noDatabase' : 'live');

@@ -2,11 +2,12 @@
 
 import {operation, remove} from './caller.js';
 import {element} from './dom.js';
-import {enumerate, link, moment, number, plural, since} from './format.js';
+import {at, enumerate, link, number, plural, since} from './format.js';
 import {showList} from './list.js';
 import {facts, showThing} from './thing.js';
 
 const SOME = 3;
+const MOST = 100;
 
 export function show(main, route, api) {
   return route.name ? one(main, route, api) : all(main, route, api);
@@ -57,7 +58,7 @@ function one(main, route, api) {
       lock.holders.map((hold) => facts([
         ['Held by', link('session', hold.session)],
         ['For', since(hold.grantedAt)],
-        [hold.released ? 'Released, but kept until' : 'At most until', hold.keptUntil ? moment(hold.keptUntil) : null],
+        [hold.released ? 'Released, but kept until' : 'At most until', hold.keptUntil ? at(hold.keptUntil) : null],
         ['Mode', hold.mode === 'exclusive' ? null : hold.mode],
         ['Hold', element('code', {}, hold.hold)],
         ['Fencing token', element('code', {}, String(hold.fencingToken))],
@@ -99,7 +100,8 @@ function tokens(lock) {
 function queue(waiting) {
   return waiting.length === 0 ? null : [
     element('h2', {}, `${plural(waiting.length, 'process', 'processes')} waiting, next first`),
-    element('ol', {class: 'queue'}, waiting.slice(0, 100).map((place) => element('li', {'data-key': place.hold},
+    element('ol', {class: 'queue'}, waiting.slice(0, MOST).map((place) => element('li', {'data-key': place.hold},
       link('session', place.session), place.mode === 'exclusive' ? null : ` ${place.mode}`))),
+    waiting.length > MOST ? element('p', {class: 'muted'}, `and ${number(waiting.length - MOST)} more`) : null,
   ];
 }

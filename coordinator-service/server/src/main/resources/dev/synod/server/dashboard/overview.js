@@ -7,14 +7,17 @@ import {eventList} from './events.js';
 import {bytes, duration, number, plural} from './format.js';
 import {follow, recent} from './live.js';
 import {reasonText} from './thing.js';
+import {waitTable} from './waits.js';
 
 const CHANGES = 25;
+const WAITS = 5;
 const PROBLEMS_EVERY_MILLIS = 5_000;
 const SILENT_MILLIS = 3_000;
 
 export function show(main, route, api) {
   const headline = element('h1', {}, 'Overview');
   const problems = element('section', {'aria-labelledby': 'problems', hidden: true});
+  const waits = element('section', {'aria-labelledby': 'waits', hidden: true});
   const nodes = element('section', {'aria-labelledby': 'nodes'});
   const changes = element('div', {});
   const chart = writesChart();
@@ -22,6 +25,7 @@ export function show(main, route, api) {
 
   replace(main, headline, problems,
     element('div', {class: 'columns'}, nodes, chart.section),
+    waits,
     element('section', {}, element('h2', {}, 'What changed last'), changes));
 
   // The stream does not say why it is refused.
@@ -35,7 +39,10 @@ export function show(main, route, api) {
     if (Date.now() - checkedAt > PROBLEMS_EVERY_MILLIS) {
       checkedAt = Date.now();
       check(problems, api);
+      showWaits(waits, api);
     }
+  }, () => {
+    checkedAt = 0;
   });
   return () => {
     unfollow();
@@ -93,7 +100,7 @@ function members(cluster, api) {
         element('th', {scope: 'row'}, String(member.id), member.id === cluster.self
           ? element('span', {class: 'muted'}, ' this one') : null,
         element('div', {class: 'muted small'}, member.address)),
-        element('td', {}, state(member, cluster), member.id === cluster.president || member.role !== 'voter' ? null
+        element('td', {}, state(member, cluster), !canPreside(member, cluster) ? null
           : [' ', operation('Make it president', `Node ${member.id} presides instead of node ${cluster.president}.`,
             (reason) => api.send('POST', '/v1/cluster/transfer', {to: member.id, reason}))]),
         element('td', {}, behind(member, cluster)),
@@ -104,6 +111,12 @@ function members(cluster, api) {
       isVoter(cluster) ? null : ' · only a voter sees whether the other voters work',
       ` · ${number(cluster.chosenThrough)} decrees`),
   ];
+}
+
+/** Only a president can hand its office over, and only to a voter that answers and has caught up. */
+function canPreside(member, cluster) {
+  return cluster.president !== null && member.id !== cluster.president && member.role === 'voter'
+    && member.state === 'following' && !isLost(member, cluster);
 }
 
 function state(member, cluster) {
@@ -126,6 +139,12 @@ function behind(member, cluster) {
   }
   const count = Math.max(0, cluster.chosenThrough - applied);
   return element('span', {class: count > 1000 ? 'warning' : 'muted'}, count === 0 ? 'no' : plural(count, 'decree'));
+}
+
+async function showWaits(place, api) {
+  const longest = await api.get(`/v1/waits?limit=${WAITS}`).catch(() => ({total: 0}));
+  place.hidden = longest.total === 0;
+  replace(place, !place.hidden && [element('h2', {id: 'waits'}, 'Longest waits'), waitTable(longest)]);
 }
 
 async function check(place, api) {

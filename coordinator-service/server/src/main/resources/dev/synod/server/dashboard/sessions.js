@@ -5,6 +5,11 @@ import {element} from './dom.js';
 import {link, number, since} from './format.js';
 import {showList} from './list.js';
 import {facts, showThing} from './thing.js';
+import {waitTable} from './waits.js';
+
+/** So many waits are shown, and for so many elections the leader. */
+const MOST = 1000;
+const SOME = 10;
 
 export function show(main, route, api) {
   return route.name ? one(main, route, api) : all(main, route, api);
@@ -23,7 +28,7 @@ function all(main, route, api) {
       {title: 'Session', cell: (session) => link('session', session.id)},
       {title: 'For', cell: (session) => since(session.openedAt)},
       {title: 'Ends after silence of', cell: (session) => session.ttl},
-      {title: 'Locks', number: true, cell: (session) => number(session.holds.length)},
+      {title: 'Locks, held or awaited', number: true, cell: (session) => number(session.holds.length)},
       {title: 'Candidate in', number: true, cell: (session) => number(session.candidacies.length)},
     ],
   });
@@ -35,8 +40,17 @@ function one(main, route, api) {
     kind: 'session',
     path,
     topic: 'synod.sessions',
-    key: route.name.split('@')[0],
-    concerns: (event) => event.data?.id === route.name,
+    key: route.name,
+    read: async () => {
+      const session = await api.get(`${path}?consistency=local`);
+      const query = new URLSearchParams({session: route.name, limit: MOST});
+      const [waiting, ...elections] = await Promise.all([
+        `/v1/waits?${query}`,
+        ...session.candidacies.slice(0, SOME).map(({election}) =>
+          `/v1${api.path('elections', election)}?consistency=local`),
+      ].map((more) => api.get(more).catch(() => null))); // a caller may lack the right to these
+      return {...session, waiting, elections};
+    },
     state: (session) => [
       element('h2', {}, 'Open'),
       facts([
@@ -45,13 +59,32 @@ function one(main, route, api) {
         ['Ends after silence of', session.ttl],
         ...Object.entries(session.metadata),
       ]),
-      names('Its locks', session.holds.map((hold) => link('lock', hold.lock))),
-      names('Candidate in', session.candidacies.map((candidacy) => link('election', candidacy.election))),
+      locks(session),
+      names('Candidate in', session.candidacies.map((candidacy, i) =>
+        [link('election', candidacy.election), role(candidacy, session.elections[i])])),
     ],
+    below: ({waiting}) => waiting?.total > 0 && element('section', {'aria-labelledby': 'waits'},
+      element('h2', {id: 'waits'}, 'Waits for'), waitTable(waiting, 'Waiter')),
     operations: () => [operation('End the session',
       'This process loses all its locks and leads at once. If it still works, it notices at its next request.',
       (reason) => remove(path, reason))],
   });
+}
+
+function locks({holds, waiting}) {
+  const awaited = new Set(waiting?.waits.map(({lock, hold}) => `${lock}/${hold}`));
+  const isKnown = waiting && waiting.total === waiting.waits.length;
+  return names(isKnown ? 'Holds' : 'Holds or waits for',
+    holds.filter(({lock, hold}) => !awaited.has(`${lock}/${hold}`)).map((hold) => link('lock', hold.lock)));
+}
+
+function role({candidate}, election) {
+  if (!election?.leader) {
+    return null;
+  }
+  const {leader} = election;
+  return leader.candidate === candidate ? ': leads'
+    : [': stands by, while ', link('session', leader.session), ' leads'];
 }
 
 function names(title, links) {

@@ -17,15 +17,16 @@ const EXPLAINED = ['lock', 'election', 'job'];
  * @param {function(): Promise<object>} thing.read reads its state, if that is not simply at `path`
  * @param {string} thing.topic where its history is
  * @param {string} thing.key of the events in its history
- * @param {function(object): boolean} thing.concerns see `history` in events.js
  * @param {function(object): Array} thing.state the present state, from what the API answers
  * @param {function(object): Array} thing.operations the operator's buttons
+ * @param {function(object): Array} thing.below more of the state, in the full width of the page
  * @returns {function()} ends it
  */
 export function showThing(main, route, api, thing) {
   const state = element('section', {'aria-label': 'Now'});
   const why = element('section', {'aria-label': 'Why', hidden: true});
   const operations = element('div', {class: 'operations'});
+  const below = element('div', {});
   const events = element('div', {});
   let isReading = false;
   let isStale = false;
@@ -41,9 +42,11 @@ export function showThing(main, route, api, thing) {
     try {
       const answer = await (thing.read?.() ?? api.get(`${thing.path}?consistency=local`));
       replace(state, thing.state(answer));
+      replace(below, thing.below?.(answer));
       replace(operations, thing.operations?.(answer) ?? []);
     } catch (failure) {
       replace(state, element('p', {class: failure.status === 410 ? '' : 'bad'}, failure.message));
+      replace(below);
       replace(operations);
     }
     await explain(why, api, thing);
@@ -57,17 +60,19 @@ export function showThing(main, route, api, thing) {
     element('p', {class: 'path'}, element('a', {href: `#/${route.page}`}, titled(route.page))),
     element('div', {class: 'head'}, element('h1', {}, route.name), operations),
     element('div', {class: 'columns'}, state, why),
+    below,
     element('section', {}, element('div', {class: 'head'}, element('h2', {}, 'History'),
       element('a', {href: `#/diagram?topic=${thing.topic}&key=${encodeURIComponent(thing.key)}`}, 'Show as a diagram')),
     events));
   read();
-  const readEvents = history(events, api, thing.topic, thing.key, thing.concerns);
+  const readEvents = history(events, api, thing.topic, thing.key);
   const unfollow = follow((message) => {
     const changes = message.changes.filter((event) => event.topic.startsWith('synod.'));
-    if (changes.length > 0 || Date.now() - readAt > READ_AGAIN_MILLIS) {
+    const isOld = Date.now() - readAt > READ_AGAIN_MILLIS;
+    if (changes.length > 0 || isOld) {
       read();
     }
-    if (changes.some((event) => event.topic === thing.topic)) {
+    if (isOld || changes.some((event) => event.topic === thing.topic)) {
       readEvents();
     }
   }, () => {
@@ -108,9 +113,18 @@ function linked(text, about) {
   if (target === '#/' || target === location.hash) {
     return text;
   }
-  const at = text.indexOf(about.name);
+  const at = placeOf(about, text);
   const named = link(about.kind, about.name);
   return at < 0 ? [text, ' ', named] : [text.slice(0, at), named, text.slice(at + about.name.length)];
+}
+
+/**
+ * Returns where a text names something, or -1. The name can also be a part of another, or a plain word: so it must
+ * stand alone, and after its kind. Only the id of a session is unmistakable.
+ */
+function placeOf({kind, name}, text) {
+  const before = kind === 'session' ? '(?<![\\w.:-])' : `(?<=\\b(?:${kind}|${titled(kind)}) )`;
+  return text.search(new RegExp(`${before}${name.replace(/\W/g, '\\$&')}(?![.:]*[\\w@-])`));
 }
 
 /** A list of names and values. */
