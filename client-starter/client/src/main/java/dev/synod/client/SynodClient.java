@@ -3,16 +3,21 @@ package dev.synod.client;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.Job;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
@@ -88,6 +93,23 @@ public interface SynodClient {
 
     /** A job's repeatable runs, once it has one and has changed after {@code position}, or after {@code wait}. */
     RepeatableRuns repeatableRuns(String job, long position, Duration wait);
+
+    /**
+     * What the instances of a job should claim. Waits until the job has changed after {@code position} and may have
+     * such a firing, but at most for {@code wait}.
+     *
+     * @param catchUp which missed firings: {@code last}, or those within a duration; none if empty
+     */
+    DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait);
+
+    /** Asks that one instance runs the job now, or one of its firings again. Does not wait for the run. */
+    RunRequest requestRun(String job, StartRunRequest request);
+
+    /** The newest firings of a job before a time: those that have a run, were missed, or are requested. */
+    FiringPage firings(String job, Optional<Instant> before, int limit);
+
+    /** Empty if no instance has declared or run the job, and it is not paused. */
+    Optional<Job> job(String job);
 
     /** Publishes all events or none. The key belongs to their session. */
     List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey);

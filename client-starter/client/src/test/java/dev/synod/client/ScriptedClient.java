@@ -3,9 +3,12 @@ package dev.synod.client;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.Job;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -14,7 +17,9 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.clock.FirstPositions;
@@ -274,6 +279,26 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public Vacancy vacancy(String election) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RunRequest requestRun(String job, StartRunRequest request) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public FiringPage firings(String job, Optional<Instant> before, int limit) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<Job> job(String job) {
         throw new UnsupportedOperationException();
     }
 

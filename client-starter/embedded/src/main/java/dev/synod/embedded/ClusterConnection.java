@@ -4,6 +4,7 @@ import dev.synod.client.SynodException;
 import dev.synod.embedded.EmbeddedCluster.Drive;
 import dev.synod.node.port.Coordinator;
 import dev.synod.service.RequestWaiter;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -24,6 +25,10 @@ final class ClusterConnection {
 
     Coordinator node() {
         return drive.node();
+    }
+
+    Instant wall() {
+        return drive.wall();
     }
 
     void cut() {

@@ -72,6 +72,11 @@ public final class EmbeddedCluster implements AutoCloseable {
 
         Coordinator node();
 
+        /** The node's wall-clock time. */
+        default Instant wall() {
+            return Instant.now();
+        }
+
         /** Monotonic nanoseconds of the clients' clock. */
         long nanos();
 
@@ -163,6 +168,11 @@ public final class EmbeddedCluster implements AutoCloseable {
                 };
                 node = presiding(clock);
                 timers.drive(this);
+            }
+
+            @Override
+            public Instant wall() {
+                return clock.wall();
             }
 
             @Override

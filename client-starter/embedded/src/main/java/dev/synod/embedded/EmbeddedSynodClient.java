@@ -5,10 +5,13 @@ import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERT
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRuns;
 import dev.synod.api.DurationText;
 import dev.synod.api.Election;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.Job;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -17,7 +20,9 @@ import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
@@ -42,6 +47,7 @@ import dev.synod.service.EventService;
 import dev.synod.service.EventService.CursorName;
 import dev.synod.service.EventsRequest;
 import dev.synod.service.InvalidRequestException;
+import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
@@ -50,13 +56,14 @@ import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
 import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
+import dev.synod.service.explanation.JobClock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +71,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.support.CronExpression;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
@@ -88,6 +96,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final LockService locks;
     private final ElectionService elections;
     private final RunService runs;
+    private final JobService jobs;
     private final EventService events;
 
     EmbeddedSynodClient(ClusterConnection connection, Repetition repetition) {
@@ -98,7 +107,8 @@ public final class EmbeddedSynodClient implements SynodClient {
         names = new NameService(node);
         locks = new LockService(node);
         elections = new ElectionService(node);
-        runs = new RunService(node, InstantSource.system());
+        runs = new RunService(node, connection::wall);
+        jobs = new JobService(node, new JobClock(connection::wall, text -> CronExpression.parse(text)::next));
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
     }
 
@@ -318,6 +328,30 @@ public final class EmbeddedSynodClient implements SynodClient {
     public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
         return poll(wait, context -> runs.repeatable(
                 job, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
+    }
+
+    @Override
+    public DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait) {
+        var asked = new JobService.Poll(
+                catchUp, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)));
+        return poll(wait, context -> jobs.due(job, asked, context));
+    }
+
+    @Override
+    public RunRequest requestRun(String job, StartRunRequest request) {
+        var sender = new JobService.Sender("anonymous", Optional.of(UUID.randomUUID().toString()));
+        return call(context -> jobs.request(job, request, sender, context));
+    }
+
+    @Override
+    public FiringPage firings(String job, Optional<Instant> before, int limit) {
+        return read(context ->
+                jobs.firings(job, Optional.of(String.valueOf(limit)), before.map(Instant::toString), context));
+    }
+
+    @Override
+    public Optional<Job> job(String job) {
+        return succeedsUnless(ProblemType.NOT_FOUND, context -> jobs.job(job, context));
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One page of the jobs that have stored runs or are paused, sorted by name.
+ * One page of the jobs that have stored runs, a schedule or a pause, sorted by name.
  *
  * @param next the value of {@code after} for the next page; absent on the last page
  */

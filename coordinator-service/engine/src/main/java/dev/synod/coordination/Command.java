@@ -218,6 +218,54 @@ public sealed interface Command {
         JobName job();
     }
 
+    /** A command by which a firing runs again, or out of its turn. */
+    sealed interface OfRequest extends OfJob {}
+
+    /** Asks that one instance runs a firing. It replaces a request or retry that waits for the same firing. */
+    record RequestRun(JobName job, Instant firing, RequestView.Asked asked) implements Command, OfRequest {}
+
+    /** Drops the request or retry that waits for a firing, if there is one. */
+    record CancelRequest(JobName job, Instant firing, String by) implements Command, OfRequest {
+
+        public CancelRequest {
+            Texts.check("a caller's name", by);
+        }
+    }
+
+    /**
+     * Claims a firing that may have run before. A repeated claim returns the same run while that is claimed.
+     *
+     * @param of the position of the request that waits for the firing, or of the claim of its run that has ended
+     * @param force whether that run may have succeeded
+     */
+    record ClaimAgain(ClaimRun claim, Position of, RequestView.Force force) implements Command, OfRequest {
+
+        @Override
+        public JobName job() {
+            return claim.job();
+        }
+    }
+
+    /**
+     * Records that a run has failed, and requests it again unless it has had so many retries.
+     *
+     * @param pause before the first retry
+     */
+    record FailRun(FinishRun finish, int retries, Duration pause) implements Command, OfRequest {
+
+        public FailRun {
+            Durations.check("a pause", pause);
+            if (finish.verdict() != RunView.Verdict.FAILED) {
+                throw new IllegalArgumentException("only a failed run is retried, not " + finish);
+            }
+        }
+
+        @Override
+        public JobName job() {
+            return finish.job();
+        }
+    }
+
     /** Whether a run may begin while another run of its job is claimed. */
     enum Overlap {
         ALLOWED,
@@ -333,8 +381,8 @@ public sealed interface Command {
     }
 
     /**
-     * Deletes a job with its runs, unless one is claimed. Firings up to the newest that it had cannot be claimed again.
-     * A paused job stays paused.
+     * Deletes a job with its runs, requests and schedule, unless a run is claimed. Firings up to the newest that it had
+     * cannot be claimed again. A paused job stays paused.
      */
     record DeleteJob(JobName job) implements Command, OfJob {}
 
@@ -520,6 +568,7 @@ public sealed interface Command {
             case LeaveMany leave -> false;
             case FinishRun finish -> true;
             case AbandonRun abandon -> true;
+            case OfRequest again -> again instanceof ClaimAgain || again instanceof FailRun;
             case ExpireSession expire -> false;
             case LeaveQueue leave -> false;
             case BreakLock breaking -> false;

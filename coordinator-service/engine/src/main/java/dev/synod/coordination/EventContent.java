@@ -57,6 +57,9 @@ public sealed interface EventContent {
     /** A run after it was claimed, finished or abandoned. */
     record OfRun(RunView run) implements EventContent {}
 
+    /** A request for a run that was made or cancelled. */
+    record OfRequest(RequestView request) implements EventContent {}
+
     /** A job that was paused or resumed. */
     record OfJob(JobName job) implements EventContent {}
 

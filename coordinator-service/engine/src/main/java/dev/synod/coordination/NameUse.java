@@ -3,6 +3,7 @@ package dev.synod.coordination;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.SessionId;
 import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * What a session means by a name. All live sessions must mean the same.
@@ -25,12 +26,19 @@ public record NameUse(Kind kind, String name, String value) {
         Texts.check("a value", value);
     }
 
+    /** Returns the job that this declares; empty if it only says whose name it is. */
+    public Optional<JobName> declaredJob() {
+        return kind == Kind.SCHEDULE || kind == Kind.UNSCHEDULED ? Optional.of(new JobName(name)) : Optional.empty();
+    }
+
     /** What is compared. */
     public enum Kind {
         JOB,
         ELECTION,
         LOCK,
-        SCHEDULE
+        SCHEDULE,
+        /** The session runs the job on request only. All sessions send the same value. */
+        UNSCHEDULED
     }
 
     /** The use of a name by one session. */

@@ -128,6 +128,9 @@ public sealed interface Outcome {
     /** The job is paused. A claim is refused with it; a request to pause the job has succeeded. */
     record JobPaused(PauseView pause) implements Outcome {}
 
+    /** The request waits, or has begun a run already if the command was repeated. */
+    record RunRequested(RequestView request) implements Outcome {}
+
     record NoSuchRun() implements Outcome {}
 
     /** Another open session means something else by a name. The command's uses are stored, each granted or refused. */

@@ -8,15 +8,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A run of a job for one firing. It has at most one runner at a time, and none once it is finished.
+ * A run of a job for one firing. It has at most one runner at a time, and once it is finished only on
+ * request.
  *
  * @param firing the instant at which the job was due; it identifies the run and is not compared with any clock
  * @param runner the newest claimer, as it called itself
  * @param session the session of the newest claimer
- * @param attempt 1 for the first claim, and one more for each claim after the run was abandoned
- * @param maxAttempts as in the first claim
+ * @param attempt 1 for the first claim, and one more for each claim after that
+ * @param maxAttempts as in the first claim, or counted from the newest claim on request
  * @param claimed the position of the newest claim, which is also its fencing token
  * @param claimedAt wall-clock time of that claim; for people to read
+ * @param round how often the firing has been repeated by force after a success
  */
 public record RunView(
         JobName job,
@@ -27,10 +29,41 @@ public record RunView(
         int attempt,
         int maxAttempts,
         Position claimed,
-        Instant claimedAt) {
+        Instant claimedAt,
+        int round) {
+
+    /** How often one firing can be claimed. */
+    public static final int MOST_ATTEMPTS = 1_000;
 
     /** The firing of a task that runs once for all time. The state never forgets that such a run has succeeded. */
     public static final Instant ONCE = Instant.ofEpochMilli(0);
+
+    /** Creates a run that was never repeated by force. */
+    public RunView(
+            JobName job,
+            Instant firing,
+            State state,
+            String runner,
+            SessionId session,
+            int attempt,
+            int maxAttempts,
+            Position claimed,
+            Instant claimedAt) {
+        this(job, firing, state, runner, session, attempt, maxAttempts, claimed, claimedAt, 0);
+    }
+
+    public boolean hasSucceeded() {
+        return state instanceof State.Finished finished && finished.verdict() == Verdict.SUCCEEDED;
+    }
+
+    /** Returns the wall-clock time at which it ended; empty while it is claimed. */
+    public Optional<Instant> endedAt() {
+        return switch (state) {
+            case State.Claimed claim -> Optional.empty();
+            case State.Finished finished -> Optional.of(finished.at());
+            case State.Abandoned abandoned -> Optional.of(abandoned.at());
+        };
+    }
 
     /** Returns the fencing token that the runner sends along with its writes. */
     public FencingToken token() {
@@ -52,7 +85,7 @@ public record RunView(
         record Claimed() implements State {}
 
         /**
-         * Its runner has reported how it ended. It cannot be claimed again.
+         * Its runner has reported how it ended. It can be claimed again only on request.
          *
          * @param at wall-clock time of that decree; for people to read
          */

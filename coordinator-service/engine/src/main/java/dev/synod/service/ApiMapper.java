@@ -4,21 +4,21 @@ import dev.synod.api.Candidate;
 import dev.synod.api.DurationText;
 import dev.synod.api.Election;
 import dev.synod.api.Hold;
-import dev.synod.api.Job;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
 import dev.synod.api.MultiHold;
 import dev.synod.api.Run;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.CandidateView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.HoldView;
-import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.PauseView;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.name.FencingToken;
@@ -99,12 +99,17 @@ public final class ApiMapper {
         return mode instanceof LockMode.Permit(int permits) ? Optional.of(permits) : Optional.empty();
     }
 
-    public static Job job(JobView job) {
-        return new Job(
-                job.name().text(),
-                job.runs(),
-                job.newest().map(ApiMapper::run),
-                job.pause().map(ApiMapper::pause));
+    public static RunRequest request(RequestView request) {
+        return new RunRequest(
+                request.job().text(),
+                request.firing(),
+                request.position().number(),
+                request.at(),
+                request.notBefore(),
+                request.retries(),
+                request.asked().filter(asked -> asked.force() == RequestView.Force.YES).isPresent(),
+                request.asked().map(RequestView.Asked::by),
+                request.asked().flatMap(RequestView.Asked::reason));
     }
 
     public static JobPause pause(PauseView pause) {
@@ -140,7 +145,8 @@ public final class ApiMapper {
                 run.claimedAt(),
                 finish.map(Finish::position).map(Position::number),
                 finish.map(Finish::at),
-                detail);
+                detail,
+                Optional.of(run.round()).filter(round -> round > 0));
     }
 
     private static Run.State state(RunView.Verdict verdict) {

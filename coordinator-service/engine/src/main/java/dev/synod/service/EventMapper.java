@@ -56,6 +56,7 @@ public final class EventMapper {
             case EventContent.OfSession(var session) -> ApiMapper.session(session);
             case EventContent.OfHold(var hold) -> hold(type, ApiMapper.hold(hold));
             case EventContent.OfRun(var run) -> ApiMapper.run(run);
+            case EventContent.OfRequest(var request) -> ApiMapper.request(request);
             case EventContent.OfJob(var job) -> new ChangedJob(job.text());
             case EventContent.OfCandidate(var candidate) -> candidate(type, ApiMapper.candidate(candidate));
             case EventContent.OfMember(int id, var address, var votes) -> member(id, address, votes);

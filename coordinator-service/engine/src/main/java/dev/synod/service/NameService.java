@@ -61,7 +61,8 @@ public final class NameService {
             case "election" -> NameUse.Kind.ELECTION;
             case "lock" -> NameUse.Kind.LOCK;
             case "schedule" -> NameUse.Kind.SCHEDULE;
-            default -> throw new IllegalArgumentException("must be job, election, lock or schedule");
+            case "unscheduled" -> NameUse.Kind.UNSCHEDULED;
+            default -> throw new IllegalArgumentException("must be job, election, lock, schedule or unscheduled");
         };
     }
 }

@@ -79,6 +79,7 @@ public final class Problems {
             case Outcome.ManyHeld success -> throw noProblem(success);
             case Outcome.ManyWaits success -> throw noProblem(success);
             case Outcome.RunFound success -> throw noProblem(success);
+            case Outcome.RunRequested success -> throw noProblem(success);
             case Outcome.Published success -> throw noProblem(success);
             case Outcome.BatchStored success -> throw noProblem(success);
             case Outcome.CursorStands success -> throw noProblem(success);
@@ -204,6 +205,32 @@ public final class Problems {
                 ProblemType.ALREADY_CLAIMED,
                 "The run in the field run is claimed. Pause the job, and delete it when that run has ended.",
                 claimed.fields());
+    }
+
+    /** The refusal of a request for a run. */
+    static Problem notRequested(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.NoSuchRun none -> noSuchJob();
+            case Outcome.AlreadyClaimed(var run) -> Problem.of(
+                    ProblemType.ALREADY_CLAIMED,
+                    run.map(Problems::whyNotAgain)
+                            .orElse("The runs of that time are no longer stored, so this firing may have succeeded."),
+                    Map.of("run", run.map(ApiMapper::run)));
+            case Outcome other -> of(other);
+        };
+    }
+
+    private static String whyNotAgain(RunView run) {
+        if (run.endedAt().isEmpty()) {
+            return "This firing is running now, at " + run.runner() + ".";
+        }
+        return run.attempt() < RunView.MOST_ATTEMPTS
+                ? "This firing has succeeded. Use force to run it again all the same."
+                : "This firing has begun " + RunView.MOST_ATTEMPTS + " times, which is the limit.";
+    }
+
+    static Problem noSuchJob() {
+        return of(ProblemType.NOT_FOUND, "The cluster knows no such job: no instance has declared it or run it.");
     }
 
     private static Problem jobPaused(PauseView pause) {

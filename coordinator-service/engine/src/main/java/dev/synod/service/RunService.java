@@ -1,7 +1,6 @@
 package dev.synod.service;
 
 import dev.synod.api.ClaimRequest;
-import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
@@ -10,14 +9,15 @@ import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.coordination.Command;
-import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.RunView.Verdict;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
@@ -25,10 +25,9 @@ import dev.synod.service.RequestValidation.DurationLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Runs of scheduled jobs: each firing runs once in the whole cluster. */
 public final class RunService {
@@ -36,9 +35,11 @@ public final class RunService {
     private static final int LONGEST_RUNNER = 256;
     private static final int LONGEST_DETAIL = 1_024;
     private static final int LONGEST_REASON = 256;
-    private static final int MOST_ATTEMPTS = 1_000;
+    private static final int MOST_RETRIES = 100;
     private static final int NORMAL_ATTEMPTS = 3;
-    private static final int MOST_REPEATABLE = 100;
+    static final int MOST_REPEATABLE = 100;
+    private static final DurationLimits RETRY_PAUSE =
+            new DurationLimits(Duration.ZERO, Duration.ofDays(1), Duration.ofSeconds(10));
 
     /** Each change of a run, and the end of each pause, is an event in this topic. */
     private static final WatchKey RUNS = new WatchKey.OfTopic(new TopicName("synod.runs"));
@@ -49,11 +50,6 @@ public final class RunService {
     /** The most deleted jobs with a firing in the future. The state cannot forget them before that time. */
     private static final int MOST_IN_FUTURE = 1_000;
 
-    private static final Listing<JobView> JOBS = new Listing<>(
-            (state, search) -> state::jobs,
-            job -> job.name().text(),
-            Map.of("run", Comparator.comparing(RunService::newestClaim).reversed()));
-
     private final NodeClient node;
     private final InstantSource clock;
 
@@ -63,17 +59,7 @@ public final class RunService {
         this.clock = clock;
     }
 
-    /** Lists the jobs that have stored runs or are paused, by name. */
-    public Result<JobPage> jobs(PageRequest listing, RequestContext request) {
-        return JOBS.answer(
-                listing, node, request, listed -> new JobPage(listed.map(ApiMapper::job), listed.next()));
-    }
-
-    private static Position newestClaim(JobView job) {
-        return job.newest().map(RunView::claimed).orElse(Position.ZERO);
-    }
-
-    /** Deletes a job with its runs, unless one is claimed. Succeeds too if there is no such job. */
+    /** Deletes a job with its runs and schedule, unless a run is claimed. Succeeds too if there is no such job. */
     public Result<Result.Done> delete(String job, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("job", job, JobName::new);
@@ -138,7 +124,8 @@ public final class RunService {
                 ? open.map(opened -> new SessionId(opened.process(), Position.ZERO)) // the decree knows the position
                 : fields.readRequired("session", body.session(), SessionId::parse);
         body.runner().ifPresent(runner -> fields.text("runner", runner, LONGEST_RUNNER));
-        var attempts = fields.number("maxAttempts", body.maxAttempts().orElse(NORMAL_ATTEMPTS), MOST_ATTEMPTS);
+        var attempts = fields.number("maxAttempts", body.maxAttempts().orElse(NORMAL_ATTEMPTS), RunView.MOST_ATTEMPTS);
+        var again = again(body, fields);
         fields.check();
         var claimer = session.orElseThrow();
         String runner = body.runner().orElseGet(() -> claimer.process().text());
@@ -149,9 +136,30 @@ public final class RunService {
                 runner,
                 attempts.orElseThrow(),
                 body.overlap().orElse(true) ? Command.Overlap.ALLOWED : Command.Overlap.REFUSED);
-        var result = refusalOfFuture(claim, request)
-                .orElseGet(() -> node.command(SessionChoice.opening(open, claim), RunService::found, request));
+        var command = again.<Command>map(of -> new Command.ClaimAgain(claim, of, force(body.force())))
+                .orElseGet(() -> SessionChoice.opening(open, claim));
+        var result = refusalOfFuture(claim, request).orElseGet(() -> node.command(command, RunService::found, request));
         return claim.firing().equals(RunView.ONCE) ? withSuccessOfDeleted(claim.job(), result, request) : result;
+    }
+
+    /** Returns the position of the request, or of the claim, that lets a claim repeat a run. */
+    private static Optional<Position> again(ClaimRequest body, RequestValidation fields) {
+        String field = body.request().isPresent() ? "request" : "repeats";
+        var position = body.request().or(body::repeats);
+        if (body.request().isPresent() && body.repeats().isPresent()) {
+            fields.reject("repeats", "cannot be used together with request");
+        }
+        if (position.isPresent() && body.open().isPresent()) {
+            fields.reject(field, "cannot be used together with open");
+        }
+        if (body.force().isPresent() && body.repeats().isEmpty()) {
+            fields.reject("force", "is allowed only with repeats");
+        }
+        return fields.number(field, position.map(String::valueOf), 1).map(Position::new);
+    }
+
+    static RequestView.Force force(Optional<Boolean> given) {
+        return given.orElse(false) ? RequestView.Force.YES : RequestView.Force.NO;
     }
 
     /** A deleted job has no run that could tell the client whether its task is done. */
@@ -189,7 +197,7 @@ public final class RunService {
         return Optional.of(node.result(isTooMany, request, (yes, at) -> new Result.Failed<>(Problems.of(refusal), at)));
     }
 
-    /** Records how a run ended. It cannot be claimed again, unless it is abandoned. */
+    /** Records how a run ended. It is claimed again only if it is abandoned, has retries left, or is requested. */
     public Result<Run> finish(String job, String firing, OutcomeRequest body, RequestContext request) {
         var fields = new RequestValidation();
         var name = fields.read("job", job, JobName::new);
@@ -199,11 +207,19 @@ public final class RunService {
                 ? Optional.<Verdict>empty()
                 : fields.readRequired("outcome", body.outcome(), RunService::verdict);
         body.detail().ifPresent(detail -> fields.text("detail", detail, LONGEST_DETAIL));
+        var retries = body.retries().flatMap(count -> fields.number("retries", count, MOST_RETRIES));
+        var pause = fields.duration("retryPause", body.retryPause(), RETRY_PAUSE);
+        if (body.retries().isPresent() && !body.outcome().equals(Optional.of("failed"))) {
+            fields.reject("retries", "is allowed only with the outcome failed");
+        }
+        if (body.retryPause().isPresent() && body.retries().isEmpty()) {
+            fields.reject("retryPause", "is allowed only with retries");
+        }
         fields.check();
-        var command = verdict.isEmpty()
-                ? new Command.AbandonRun(name.orElseThrow(), due.orElseThrow(), token.orElseThrow())
-                : new Command.FinishRun(
-                        name.orElseThrow(), due.orElseThrow(), token.orElseThrow(), verdict.get(), body.detail());
+        var command = verdict.map(how -> new Command.FinishRun(
+                        name.orElseThrow(), due.orElseThrow(), token.orElseThrow(), how, body.detail()))
+                .<Command>map(finish -> retries.isEmpty() ? finish : new Command.FailRun(finish, retries.get(), pause))
+                .orElseGet(() -> new Command.AbandonRun(name.orElseThrow(), due.orElseThrow(), token.orElseThrow()));
         return node.command(command, RunService::found, request);
     }
 
@@ -263,7 +279,9 @@ public final class RunService {
         var waitAtMost = fields.duration("wait", wait, DurationLimits.WAIT);
         var consistency = request.consistency(fields);
         fields.check();
-        if (!waitAtMost.isZero() && !awaitRepeatable(name.orElseThrow(), after, waitAtMost, request)) {
+        Predicate<CoordinationState> hasNews = state -> state.jobChanged(name.orElseThrow()).isAfter(after)
+                && !state.repeatableRuns(name.orElseThrow(), 1).isEmpty();
+        if (!await(node, hasNews, waitAtMost, request)) {
             return node.overloaded();
         }
         return node.show(
@@ -275,17 +293,17 @@ public final class RunService {
                 request);
     }
 
-    /** Returns false at once if too many requests wait. */
-    private boolean awaitRepeatable(JobName job, Position after, Duration wait, RequestContext request) {
+    /** Waits until a change of a job makes this true. Returns false at once if too many requests wait. */
+    static boolean await(NodeClient node, Predicate<CoordinationState> hasNews, Duration wait, RequestContext request) {
+        if (wait.isZero()) {
+            return true;
+        }
         if (!request.waiter().enter()) {
             return false;
         }
         try {
             request.waiter().await(node.await(
-                    RUNS,
-                    state -> Optional.of(state.jobChanged(job))
-                            .filter(changed -> changed.isAfter(after) && !state.repeatableRuns(job, 1).isEmpty()),
-                    request.waiter().limit(wait)));
+                    RUNS, state -> Optional.of(true).filter(any -> hasNews.test(state)), request.waiter().limit(wait)));
             return true;
         } finally {
             request.waiter().leave();

@@ -128,6 +128,9 @@ final class LogState {
         last = row.id();
         weight += 1 + row.entries().length / BYTES_OF_WEIGHT;
         var entries = RowEntry.decode(row.entries());
+        if (!isFrozen() && !isSealed) {
+            state.whole().rowWritten(timeOf(row));
+        }
         for (int i = 0; i < entries.size() && !isSealed; i++) {
             var entry = entries.get(i);
             if (isFrozen() != entry instanceof RowEntry.Adopt) {

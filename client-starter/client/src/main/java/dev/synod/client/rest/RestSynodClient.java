@@ -3,10 +3,13 @@ package dev.synod.client.rest;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRuns;
 import dev.synod.api.DurationText;
 import dev.synod.api.Election;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.Job;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -14,7 +17,9 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
@@ -39,6 +44,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -212,6 +218,35 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
         var path = "/v1/jobs/{job}/repeatable-runs?afterPosition={position}&wait={wait}";
         return json.read(poll(path, wait, job, position), RepeatableRuns.class);
+    }
+
+    @Override
+    public DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait) {
+        var path = "/v1/jobs/{job}/due-runs?afterPosition={position}&wait={wait}";
+        Function<Duration, ApiRequest> request = left -> catchUp
+                .map(which -> bare(
+                        Method.GET, path + "&catchUp={catchUp}", left, job, position, DurationText.format(left), which))
+                .orElseGet(() -> bare(Method.GET, path, left, job, position, DurationText.format(left)));
+        return json.read(endpoints.settle(request.apply(wait), request), DueRuns.class);
+    }
+
+    @Override
+    public RunRequest requestRun(String job, StartRunRequest request) {
+        var key = Optional.of(UUID.randomUUID().toString());
+        return json.read(post("/v1/jobs/{job}/run-requests", request, key, job), RunRequest.class);
+    }
+
+    @Override
+    public FiringPage firings(String job, Optional<Instant> before, int limit) {
+        var path = "/v1/jobs/{job}/firings?limit={limit}";
+        var answer = before.map(firing -> get(path + "&before={before}", job, limit, firing))
+                .orElseGet(() -> get(path, job, limit));
+        return json.read(answer, FiringPage.class);
+    }
+
+    @Override
+    public Optional<Job> job(String job) {
+        return unless(ProblemType.NOT_FOUND, Job.class, () -> get("/v1/jobs/{job}", job));
     }
 
     @Override

@@ -113,6 +113,10 @@ public final class CommandCodec {
     private static final int EXPIRE_HOLDS = 35;
     private static final int USE_NAMES = 40;
     private static final int ABANDON_RUN = 50;
+    private static final int REQUEST_RUN = 51;
+    private static final int CANCEL_REQUEST = 52;
+    private static final int CLAIM_AGAIN = 53;
+    private static final int FAIL_RUN = 54;
     private static final int PUBLISH_ONCE = 60;
     private static final int SET_CURSOR = 61;
 
@@ -148,10 +152,11 @@ public final class CommandCodec {
             case AcquireMany acquire -> write(acquire, out);
             case ReleaseMany(var hold, var token) -> write(token, out.tag(RELEASE_MANY).text(hold.text()));
             case LeaveMany(var hold, var attempt) -> out.tag(LEAVE_MANY).text(hold.text()).bits(attempt.number());
-            case ClaimRun claim -> write(claim, out);
+            case ClaimRun claim -> write(claim, out.tag(CLAIM_RUN));
+            case Command.OfRequest again -> writeRequest(again, out);
             case AbandonRun(var job, var firing, var token) ->
                 out.tag(ABANDON_RUN).text(job.text()).instant(firing).number(token.number());
-            case FinishRun finish -> write(finish, out);
+            case FinishRun finish -> write(finish, out.tag(FINISH_RUN));
             case UseNames use -> NameUseCodec.write(use, out.tag(USE_NAMES));
             case Publish publish -> EventCommandCodec.write(publish, out.tag(PUBLISH));
             case PublishOnce once -> EventCommandCodec.write(once, out.tag(PUBLISH_ONCE));
@@ -223,16 +228,13 @@ public final class CommandCodec {
                 new AcquireMany(hold(in), owner(in), shares(in), in.duration(), waiting(in), attempt(in));
             case RELEASE_MANY -> new ReleaseMany(hold(in), in.optional(reader -> new FencingToken(reader.number())));
             case LEAVE_MANY -> new LeaveMany(hold(in), attempt(in));
-            case CLAIM_RUN ->
-                new ClaimRun(job(in), in.instant(), session(in), in.text(), in.count(), overlap(in));
+            case CLAIM_RUN -> claimRun(in);
             case ABANDON_RUN -> new AbandonRun(job(in), in.instant(), new FencingToken(in.number()));
-            case FINISH_RUN ->
-                new FinishRun(
-                        job(in),
-                        in.instant(),
-                        new FencingToken(in.number()),
-                        verdict(in),
-                        in.optional(Reader::text));
+            case FINISH_RUN -> finishRun(in);
+            case REQUEST_RUN -> new Command.RequestRun(job(in), in.instant(), RequestCodec.asked(in));
+            case CANCEL_REQUEST -> new Command.CancelRequest(job(in), in.instant(), in.text());
+            case CLAIM_AGAIN -> new Command.ClaimAgain(claimRun(in), position(in), RequestCodec.force(in));
+            case FAIL_RUN -> new Command.FailRun(finishRun(in), in.count(), in.duration());
             case USE_NAMES -> new UseNames(session(in), NameUseCodec.readAll(in));
             case PUBLISH -> EventCommandCodec.publish(in);
             case PUBLISH_ONCE -> EventCommandCodec.publishOnce(in);
@@ -288,8 +290,34 @@ public final class CommandCodec {
     }
 
     private static void write(ClaimRun claim, Writer out) {
-        Parts.write(claim.session(), out.tag(CLAIM_RUN).text(claim.job().text()).instant(claim.firing()));
+        Parts.write(claim.session(), out.text(claim.job().text()).instant(claim.firing()));
         out.text(claim.runner()).number(claim.maxAttempts()).tag(claim.overlap() == Overlap.ALLOWED ? 1 : 0);
+    }
+
+    private static ClaimRun claimRun(Reader in) {
+        return new ClaimRun(job(in), in.instant(), session(in), in.text(), in.count(), overlap(in));
+    }
+
+    private static FinishRun finishRun(Reader in) {
+        return new FinishRun(
+                job(in), in.instant(), new FencingToken(in.number()), verdict(in), in.optional(Reader::text));
+    }
+
+    private static void writeRequest(Command.OfRequest command, Writer out) {
+        switch (command) {
+            case Command.RequestRun(var job, var firing, var asked) ->
+                RequestCodec.write(asked, out.tag(REQUEST_RUN).text(job.text()).instant(firing));
+            case Command.CancelRequest(var job, var firing, var by) ->
+                out.tag(CANCEL_REQUEST).text(job.text()).instant(firing).text(by);
+            case Command.ClaimAgain(var claim, var of, var force) -> {
+                write(claim, out.tag(CLAIM_AGAIN));
+                RequestCodec.write(force, out.number(of.number()));
+            }
+            case Command.FailRun(var finish, int retries, var pause) -> {
+                write(finish, out.tag(FAIL_RUN));
+                out.number(retries).duration(pause);
+            }
+        }
     }
 
     private static Overlap overlap(Reader in) {
@@ -302,7 +330,7 @@ public final class CommandCodec {
     }
 
     private static void write(FinishRun finish, Writer out) {
-        out.tag(FINISH_RUN).text(finish.job().text()).instant(finish.firing()).number(finish.token().number());
+        out.text(finish.job().text()).instant(finish.firing()).number(finish.token().number());
         Parts.write(finish.verdict(), out);
         out.optional(finish.detail(), Writer::text);
     }

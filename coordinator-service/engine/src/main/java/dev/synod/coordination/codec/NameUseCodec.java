@@ -9,8 +9,12 @@ import java.util.List;
 public final class NameUseCodec {
 
     /** The tag of a kind is its index. */
-    private static final List<NameUse.Kind> KINDS =
-            List.of(NameUse.Kind.JOB, NameUse.Kind.ELECTION, NameUse.Kind.LOCK, NameUse.Kind.SCHEDULE);
+    private static final List<NameUse.Kind> KINDS = List.of(
+            NameUse.Kind.JOB,
+            NameUse.Kind.ELECTION,
+            NameUse.Kind.LOCK,
+            NameUse.Kind.SCHEDULE,
+            NameUse.Kind.UNSCHEDULED);
 
     private NameUseCodec() {}
 

@@ -11,12 +11,18 @@ public final class RunCodec {
     private static final int FINISHED = 2;
     private static final int ABANDONED = 3;
 
+    /** Comes before the state of a run that was repeated by force, which feature level 11 does not know. */
+    private static final int ROUND = 4;
+
     private RunCodec() {}
 
     public static void write(RunView run, Writer out) {
         Parts.write(run.session(), out.instant(run.firing()).text(run.runner()));
         out.number(run.attempt()).number(run.maxAttempts());
         out.number(run.claimed().number()).instant(run.claimedAt());
+        if (run.round() > 0) {
+            out.tag(ROUND).number(run.round());
+        }
         switch (run.state()) {
             case RunView.State.Claimed() -> out.tag(CLAIMED);
             case RunView.State.Finished(var verdict, var detail, var position, var at) -> {
@@ -36,12 +42,13 @@ public final class RunCodec {
         int maxAttempts = in.count();
         var claimed = Parts.position(in);
         Instant claimedAt = in.instant();
-        return new RunView(
-                job, firing, state(in), runner, session, attempt, maxAttempts, claimed, claimedAt);
+        int kind = in.tag();
+        int round = kind == ROUND ? in.count() : 0;
+        var state = state(round > 0 ? in.tag() : kind, in);
+        return new RunView(job, firing, state, runner, session, attempt, maxAttempts, claimed, claimedAt, round);
     }
 
-    private static RunView.State state(Reader in) {
-        int kind = in.tag();
+    private static RunView.State state(int kind, Reader in) {
         return switch (kind) {
             case CLAIMED -> new RunView.State.Claimed();
             case FINISHED ->

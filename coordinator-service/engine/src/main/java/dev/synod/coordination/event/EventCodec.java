@@ -8,6 +8,7 @@ import dev.synod.coordination.SessionView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
+import dev.synod.coordination.codec.RequestCodec;
 import dev.synod.coordination.codec.RunCodec;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.EventId;
@@ -32,6 +33,7 @@ final class EventCodec {
     private static final int DELAY = 10;
     private static final int FORCED = 11;
     private static final int JOB = 12;
+    private static final int REQUEST = 13;
 
     private static final int HELD = 1;
     private static final int WAITING = 2;
@@ -70,6 +72,7 @@ final class EventCodec {
             case EventContent.OfHold(var hold) -> write(hold, out);
             case EventContent.OfCandidate(var candidate) -> write(candidate, out);
             case EventContent.OfRun(var run) -> RunCodec.write(run, out.tag(RUN).text(run.job().text()));
+            case EventContent.OfRequest(var request) -> RequestCodec.write(request, out.tag(REQUEST));
             case EventContent.OfJob(var job) -> out.tag(JOB).text(job.text());
             case EventContent.OfMember(int id, String address, var votes) ->
                 out.tag(MEMBER).number(id).text(address).tag(votes == EventContent.Votes.YES ? 1 : 0);
@@ -97,6 +100,7 @@ final class EventCodec {
             case CANDIDATE -> new EventContent.OfCandidate(candidate(in));
             case MEMBER -> new EventContent.OfMember(in.count(), in.text(), votes(in));
             case RUN -> new EventContent.OfRun(RunCodec.read(Parts.job(in), in));
+            case REQUEST -> new EventContent.OfRequest(RequestCodec.read(in));
             case JOB -> new EventContent.OfJob(Parts.job(in));
             case FORMER_MEMBER -> new EventContent.OfFormerMember(in.count());
             case PRESIDENT -> new EventContent.OfPresident(in.count(), in.number());

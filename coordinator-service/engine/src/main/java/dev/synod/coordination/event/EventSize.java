@@ -91,6 +91,7 @@ public final class EventSize {
             case EventContent.OfHold(var hold) -> VIEW + of(hold);
             case EventContent.OfCandidate(var candidate) -> VIEW + of(candidate);
             case EventContent.OfRun(var run) -> VIEW + of(run);
+            case EventContent.OfRequest(var request) -> 2 * VIEW + request.sizeOfTexts();
             case EventContent.OfJob job -> VIEW;
             case EventContent.OfMember(int id, String address, var votes) -> VIEW + Counting.sizeOf(address);
             case EventContent.OfFormerMember member -> VIEW;

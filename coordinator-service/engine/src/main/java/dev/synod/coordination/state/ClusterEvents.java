@@ -9,6 +9,7 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.event.TopicTable;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.TopicName;
@@ -82,6 +83,11 @@ final class ClusterEvents {
     static void job(String type, EventContent.Forced content, Transition transition) {
         var job = (EventContent.OfJob) content.content();
         transition.tell(new Item(RUNS, type, job.job().text(), content, Optional.empty()));
+    }
+
+    /** A run was requested, or its request was cancelled. */
+    static void request(String type, EventContent content, JobName job, Transition transition) {
+        transition.tell(new Item(RUNS, type, job.text(), content, Optional.empty()));
     }
 
     static Supplier<Outcome> adminRequest(EventContent.OfAdminRequest request, Transition transition) {

@@ -9,6 +9,7 @@ import dev.synod.coordination.CursorView;
 import dev.synod.coordination.ElectionView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
@@ -46,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -53,8 +55,9 @@ import java.util.stream.Stream;
 /**
  * The replicated state. It applies commands in the order of their slots, with the same outcomes on every node.
  *
- * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpened}, {@link #membersChanged}, {@link
- * #raisePosition} and {@link #beginCluster} change it, and only one thread uses it. Queries return immutable values.
+ * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpens}, {@link #presidencyOpened}, {@link
+ * #rowWritten}, {@link #membersChanged}, {@link #raisePosition} and {@link #beginCluster} change it, and only one
+ * thread uses it. Queries return immutable values.
  */
 public final class CoordinationState {
 
@@ -91,13 +94,15 @@ public final class CoordinationState {
         grants = new LockGrants(quotas, sessions, locks);
         elections = new ElectionTable(quotas, sessions);
         atOnce = new MultiLocks(quotas, sessions, locks);
-        runs = new RunTable(quotas, sessions);
+        names = new NameTable(sessions);
+        runs = new RunTable(quotas, sessions, names);
         publishing = new EventPublisher(quotas.events(), sessions, processes, List.of(locks.left(), elections.left()));
         views = new SessionViews(locks);
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
-        names = new NameTable(sessions);
-        sections = Stream.concat(Stream.of(names, sessions.beginning(), locks.timed()), publishing.sections().stream())
+        sections = Stream.of(
+                        List.of(names, sessions.beginning(), locks.timed()), publishing.sections(), runs.sections())
+                .<StateSection>flatMap(List::stream)
                 .toList();
         codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
     }
@@ -131,6 +136,16 @@ public final class CoordinationState {
     /** Sets the time of the events that follow without a command. */
     public void setWallTime(Instant at) {
         wall = at;
+    }
+
+    /** Notes that a presidency opens at this time, before {@link #setWallTime}. No job could run without one. */
+    public void presidencyOpens(Instant at) {
+        runs.schedules().presidencyOpens(wall, at);
+    }
+
+    /** Notes the time of each row of a shared log, also of one that only renews sessions. */
+    public void rowWritten(Instant at) {
+        runs.schedules().rowWritten(at);
     }
 
     /** Publishes that a node has become president. */
@@ -193,6 +208,7 @@ public final class CoordinationState {
             case Command.OfJob ofJob -> runs.apply(ofJob, transition);
             case Command.UseNames use -> {
                 Outcome outcome = names.use(use, transition);
+                use.uses().forEach(one -> one.declaredJob().ifPresent(job -> runs.follow(job, transition)));
                 yield () -> outcome;
             }
             case Command.Publish publish -> publishing.publish(publish, transition);
@@ -262,11 +278,27 @@ public final class CoordinationState {
             locks.sessionEnded(session, reason, transition);
             elections.sessionEnded(session, transition);
             runs.sessionEnded(session, transition);
-            names.sessionEnded(session.id());
             publishing.sessionEnded(session.id());
         });
+        endDeclarations(transition);
         grants.settle(transition);
         elections.settle(transition);
+    }
+
+    /** A schedule that was refused comes into force when the last session with the old one has ended. */
+    private void endDeclarations(Transition transition) {
+        if (transition.endings().isEmpty()) {
+            return;
+        }
+        var lastHeard = new TreeMap<JobName, Instant>();
+        transition.endings().forEach((session, reason) -> {
+            Instant heard = reason == EndReason.EXPIRED ? wall.minus(session.ttl()) : wall;
+            names.sessionEnded(session.id()).forEach(job -> lastHeard.put(job, heard));
+        });
+        lastHeard.forEach((job, heard) -> {
+            runs.schedules().instanceLeft(job, heard);
+            runs.follow(job, transition);
+        });
     }
 
     public Optional<SessionView> session(SessionId id) {
@@ -390,9 +422,24 @@ public final class CoordinationState {
         return elections.page(new Pages.Range(prefix, after, limit)).stream().map(ElectionEntry::seen).toList();
     }
 
-    /** Lists the jobs that have stored runs or are paused, by name. */
+    /** Lists the jobs that have stored runs, a schedule or a pause, by name. */
     public List<JobView> jobs(String prefix, String after, int limit) {
         return runs.page(new Pages.Range(prefix, after, limit));
+    }
+
+    /** Returns a job with its newest {@code limit} runs before a firing. */
+    public JobHistory history(JobName job, Optional<Instant> before, int limit) {
+        return runs.history(job, before, limit);
+    }
+
+    /** Returns {@link JobHistory#changed}. */
+    public Position historyChanged(JobName job) {
+        return runs.changed(job);
+    }
+
+    /** Returns whether a request or retry of the job waits. */
+    public boolean hasWaitingRun(JobName job) {
+        return runs.hasWaiting(job);
     }
 
     public Optional<RunView> run(JobName job, Instant firing) {
@@ -547,6 +594,7 @@ public final class CoordinationState {
      */
     public void beginCluster(Position first) {
         sessions.beginning().begin(first, applied);
+        runs.clusterBegins();
         sessions.indexKeys();
         raisePosition(new Position(first.number() - 1));
     }

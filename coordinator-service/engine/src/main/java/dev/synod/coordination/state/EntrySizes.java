@@ -3,8 +3,10 @@ package dev.synod.coordination.state;
 import static dev.synod.coordination.StateMeter.sizeOfName;
 
 import dev.synod.coordination.Counting;
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.PauseView;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
@@ -15,6 +17,7 @@ import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.SessionEntry.Opening;
 import dev.synod.coordination.state.SessionEntry.SessionPurpose;
+import java.util.Optional;
 
 /**
  * Estimates how many bytes entries take on the heap, with their places in all tables. {@code MemoryTest} compares the
@@ -37,6 +40,11 @@ final class EntrySizes {
     private static final int RUN = 320;
     private static final int JOB = 180;
     private static final int PAUSE = 190;
+    /** With all the gaps that it can have, since no command that adds one can be refused. */
+    private static final int SCHEDULE = 240 + 2 * JobSchedules.MOST_GAPS * 76;
+
+    private static final int REQUEST = 300;
+    private static final int ATTEMPTS = 220;
     private static final int USE = 220;
     private static final int ENDED = 200;
     private static final int LEFT = 80;
@@ -110,6 +118,20 @@ final class EntrySizes {
                 + sizeOfName(pause.job().text())
                 + Counting.sizeOf(pause.reason())
                 + Counting.sizeOf(pause.by());
+    }
+
+    static long schedule(String job, Optional<String> text) {
+        return SCHEDULE + sizeOfName(job) + Counting.sizeOf(text);
+    }
+
+    static long request(RequestView request) {
+        return REQUEST + request.sizeOfTexts();
+    }
+
+    static long attempts(JobHistory.Attempts attempts) {
+        return ATTEMPTS
+                + attempts.begunFor().map(EntrySizes::request).orElse(0L)
+                + attempts.earlier().stream().mapToLong(EntrySizes::run).sum();
     }
 
     static long use(NameUse use) {

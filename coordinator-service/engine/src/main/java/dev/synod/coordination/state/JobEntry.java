@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Stores the newest runs of a job, by their firings. */
 final class JobEntry {
@@ -74,7 +75,7 @@ final class JobEntry {
         changed = last.isAfter(changed) ? last : changed;
     }
 
-    private static boolean isClaimed(RunView run) {
+    static boolean isClaimed(RunView run) {
         return run.state() instanceof RunView.State.Claimed;
     }
 
@@ -126,10 +127,18 @@ final class JobEntry {
         return new JobView(name, runs.size(), Optional.of(runs.lastEntry().getValue()), pause);
     }
 
-    /** Forgets the run of the oldest firing that is not in progress, and returns it; empty if all are in progress. */
-    Optional<RunView> forgetOldest() {
+    Optional<Instant> forgottenThrough() {
+        return forgottenThrough;
+    }
+
+    Optional<RunView> lastSuccess() {
+        return runs.descendingMap().values().stream().filter(RunView::hasSucceeded).findFirst();
+    }
+
+    /** Forgets the run of the oldest firing that is not in progress or awaited, and returns it; empty if all are. */
+    Optional<RunView> forgetOldest(Predicate<RunView> isAwaited) {
         for (RunView run : runs.values()) {
-            if (!isClaimed(run)) {
+            if (!isClaimed(run) && !isAwaited.test(run)) {
                 runs.remove(run.firing());
                 repeatable -= isRepeatable(run) ? 1 : 0;
                 forgottenThrough = Optional.of(forgottenThrough

@@ -8,16 +8,21 @@ import dev.synod.coordination.codec.NameUseCodec;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Stores which names the open sessions use, and refuses a second value for a name. A refused use is stored too, so that
@@ -31,6 +36,8 @@ final class NameTable implements StateSection {
     private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::isGranted)
             .thenComparing(Entry::use, NameUse.BY_NAME)
             .thenComparing(entry -> entry.session().opened());
+
+    private static final SessionId BEFORE_ALL = new SessionId(new ProcessName("any"), Position.ZERO);
 
     private final SessionTable sessions;
     private final StateMeter meter;
@@ -79,6 +86,9 @@ final class NameTable implements StateSection {
         for (NameUse use : uses) {
             Entry earlier = before.get(use);
             count += earlier == null ? 1 : 0;
+            bytes += earlier == null && use.declaredJob().isPresent()
+                    ? EntrySizes.schedule(use.name(), Optional.of(use.value()))
+                    : 0;
             bytes += Math.max(0, EntrySizes.use(use) - (earlier == null ? 0 : EntrySizes.use(earlier.use())));
         }
         if (count > NameUse.MOST) {
@@ -89,8 +99,7 @@ final class NameTable implements StateSection {
     }
 
     private Optional<NameUse.Conflict> conflict(NameUse.By wanted) {
-        var beforeAll = new SessionId(wanted.session().process(), Position.ZERO);
-        return Optional.ofNullable(entries.ceiling(new Entry(beforeAll, wanted.use(), true)))
+        return Optional.ofNullable(entries.ceiling(new Entry(BEFORE_ALL, wanted.use(), true)))
                 .filter(first -> NameUse.BY_NAME.compare(first.use(), wanted.use()) == 0)
                 .filter(first -> !first.use().value().equals(wanted.use().value()))
                 .map(first -> new NameUse.Conflict(wanted, first.seen()));
@@ -105,10 +114,39 @@ final class NameTable implements StateSection {
                 .toList();
     }
 
-    void sessionEnded(SessionId session) {
-        if (bySession.containsKey(session.opened())) {
-            new ArrayList<>(of(session).values()).forEach(this::remove);
+    /** Returns the jobs that the session had declared. */
+    List<JobName> sessionEnded(SessionId session) {
+        if (!bySession.containsKey(session.opened())) {
+            return List.of();
         }
+        var left = new ArrayList<>(of(session).values());
+        left.forEach(this::remove);
+        return left.stream().flatMap(entry -> entry.use().declaredJob().stream()).toList();
+    }
+
+    /** Returns who has declared a job: with the schedule in force, with a refused one, with none; the oldest first. */
+    Stream<NameUse.By> usesOf(JobName job) {
+        var scheduled = new NameUse(NameUse.Kind.SCHEDULE, job.text(), "");
+        var unscheduled = new NameUse(NameUse.Kind.UNSCHEDULED, job.text(), "");
+        return Stream.concat(Stream.concat(like(scheduled, true), like(scheduled, false)), like(unscheduled, true));
+    }
+
+    private Stream<NameUse.By> like(NameUse use, boolean isGranted) {
+        return Stream.iterate(entries.ceiling(new Entry(BEFORE_ALL, use, isGranted)), Objects::nonNull, entries::higher)
+                .takeWhile(entry -> entry.isGranted() == isGranted && NameUse.BY_NAME.compare(entry.use(), use) == 0)
+                .map(Entry::seen);
+    }
+
+    SessionEntry session(NameUse.By use) {
+        return sessions.find(use.session()).orElseThrow();
+    }
+
+    /** Returns whether sessions use names, and each of them would have sent a keep-alive in so much time. */
+    boolean haveAllMissedKeepAlive(Duration silence) {
+        return !bySession.isEmpty()
+                && bySession.values().stream()
+                        .map(uses -> session(uses.firstEntry().getValue().seen()).ttl())
+                        .allMatch(ttl -> silence.compareTo(ttl.dividedBy(2)) > 0);
     }
 
     private NavigableMap<NameUse, Entry> of(SessionId session) {

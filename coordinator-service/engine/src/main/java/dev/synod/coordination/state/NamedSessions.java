@@ -39,6 +39,9 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             case Command.LeaveMany leave -> Optional.empty();
             case Command.FinishRun finish -> runs.sessionOf(finish.job(), finish.firing(), finish.token());
             case Command.AbandonRun abandon -> runs.sessionOf(abandon.job(), abandon.firing(), abandon.token());
+            case Command.ClaimAgain again -> by(again.claim());
+            case Command.FailRun fail -> by(fail.finish());
+            case Command.OfRequest request -> Optional.empty();
             case Command.OpenSession open -> Optional.empty();
             case Command.ExpireSession expire -> Optional.empty();
             case Command.LeaveQueue leave -> Optional.empty();
@@ -126,7 +129,9 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             return Optional.empty(); // no session's end frees a hold with an end time, so its holder must be able to
         }
         return by(command).map(SessionEntry::id).filter(sessions::isOfBackup).map(session -> {
-            if (command instanceof Command.FinishRun || command instanceof Command.AbandonRun) {
+            if (command instanceof Command.FinishRun
+                    || command instanceof Command.AbandonRun
+                    || command instanceof Command.FailRun) {
                 return new Outcome.StaleToken(Optional.empty());
             }
             boolean ends = command instanceof Command.CloseSession
@@ -156,6 +161,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
         return command instanceof Command.Creates
                 || command instanceof Command.AcquireTimed
                 || command instanceof Command.ClaimRun
+                || command instanceof Command.ClaimAgain
                 || command instanceof Command.UseNames
                 || command instanceof Command.Publish
                 || command instanceof Command.PublishOnce;

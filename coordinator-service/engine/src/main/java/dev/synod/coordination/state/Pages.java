@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Returns listings by name, one page at a time. */
 final class Pages {
@@ -22,12 +23,9 @@ final class Pages {
      * @param parts how many parts an entry has; without any, it is not listed
      */
     static <T> List<T> page(NavigableMap<String, T> byName, Range range, ToIntFunction<T> parts) {
-        boolean fromPrefix = range.prefix().compareTo(range.after()) > 0;
-        NavigableMap<String, T> rest =
-                fromPrefix ? byName.tailMap(range.prefix(), true) : byName.tailMap(range.after(), false);
         var page = new ArrayList<T>();
         int listed = 0;
-        for (var entry : rest.entrySet()) {
+        for (var entry : rest(byName, range).entrySet()) {
             if (page.size() >= range.limit()
                     || listed >= MOST_PARTS
                     || !entry.getKey().startsWith(range.prefix())) {
@@ -40,6 +38,18 @@ final class Pages {
             }
         }
         return page;
+    }
+
+    /** Returns the names of such a page, whose entries have one part each. */
+    static Stream<String> names(NavigableMap<String, ?> byName, Range range) {
+        return rest(byName, range).keySet().stream()
+                .takeWhile(name -> name.startsWith(range.prefix()))
+                .limit(Math.min(range.limit(), MOST_PARTS));
+    }
+
+    private static <T> NavigableMap<String, T> rest(NavigableMap<String, T> byName, Range range) {
+        boolean fromPrefix = range.prefix().compareTo(range.after()) > 0;
+        return fromPrefix ? byName.tailMap(range.prefix(), true) : byName.tailMap(range.after(), false);
     }
 
     /** Returns the entries that match, and the last one, after which the next page begins. */

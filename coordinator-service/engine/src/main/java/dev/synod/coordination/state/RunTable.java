@@ -9,11 +9,14 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.Command.PauseJob;
 import dev.synod.coordination.Command.ResumeJob;
 import dev.synod.coordination.Counting;
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PauseView;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
+import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.StateInvariant;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
@@ -25,6 +28,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.invariant.InvariantViolation;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Stores the runs of jobs. Each firing of a job runs once in the whole cluster.
@@ -58,6 +63,9 @@ final class RunTable {
     /** How many deleted jobs may be remembered for a task that runs once. Nothing frees their memory, about 3 MB. */
     static final int MOST_ONCE = 10_000;
 
+    /** How many requests and retries of one job may wait. */
+    private static final int MOST_WAITING = 100;
+
     private final Quotas quotas;
     private final SessionTable sessions;
     private final NavigableMap<String, JobEntry> jobs = new TreeMap<>();
@@ -67,18 +75,22 @@ final class RunTable {
     private long bytes;
 
     private final JobPauses pauses;
+    private final JobSchedules schedules;
+    private final RunRequests requests;
 
     /** The newest firings of deleted jobs. */
     private final FormerNames<Instant> former;
 
     private final Creators creators;
 
-    RunTable(Quotas quotas, SessionTable sessions) {
+    RunTable(Quotas quotas, SessionTable sessions, NameTable names) {
         this.quotas = quotas;
         this.sessions = sessions;
         former = new FormerNames<>(quotas.formerNames(), sessions.meter());
         creators = new Creators(sessions.meter());
         pauses = new JobPauses(sessions.meter());
+        schedules = new JobSchedules(quotas.runs().jobs(), names, sessions.meter());
+        requests = new RunRequests(sessions.meter());
     }
 
     /** Identifies a run in the whole state. */
@@ -120,10 +132,34 @@ final class RunTable {
             case ClaimRun claim -> claim(claim, transition);
             case FinishRun finish -> finish(finish, transition);
             case AbandonRun abandon -> of(abandon(abandon, transition));
-            case DeleteJob delete -> delete(delete);
-            case PauseJob pause -> of(pauses.pause(pause, transition));
-            case ResumeJob resume -> of(pauses.resume(resume, transition));
+            case DeleteJob delete -> delete(delete, transition);
+            case PauseJob pause -> turn(pause.job(), () -> pauses.pause(pause, transition), transition);
+            case ResumeJob resume -> turn(resume.job(), () -> pauses.resume(resume, transition), transition);
+            case Command.OfRequest again -> {
+                int mostWaiting = Math.min(MOST_WAITING, quotas.runs().runs() - 1);
+                yield of(new RepeatedRuns(this, requests, sessions, mostWaiting).apply(again, transition));
+            }
         };
+    }
+
+    /** Remembers the time of a pause that ends or is replaced. */
+    private Supplier<Outcome> turn(JobName job, Supplier<Outcome> change, Transition transition) {
+        Optional<PauseView> before = pauses.find(job);
+        Outcome outcome = change.get();
+        before.filter(pause -> !pauses.find(job).equals(before)).ifPresent(pause ->
+                schedules.add(job, new ScheduleView.Gap(ScheduleView.Cause.PAUSED, pause.at(), transition.at())));
+        return of(outcome);
+    }
+
+    /** Takes over what the open sessions have declared of a job. */
+    void follow(JobName job, Transition transition) {
+        schedules.follow(job, transition).filter(unused -> find(unused).isEmpty()).ifPresent(requests::cancel);
+    }
+
+    /** The backup does not know what has run since, so no firing counts as missed, and no request as open. */
+    void clusterBegins() {
+        schedules.clear();
+        requests.cancelAll();
     }
 
     private static Supplier<Outcome> of(Outcome outcome) {
@@ -142,6 +178,19 @@ final class RunTable {
             return of(new Outcome.JobPaused(pause.get()));
         }
         return of(run.map(known -> again(asked, known, transition)).orElseGet(() -> create(asked, transition)));
+    }
+
+    /** Begins the attempt that a request asks for. The firing has no run that is claimed. */
+    Outcome claimFor(RequestView request, ClaimRun asked, Transition transition) {
+        Optional<RunView> run = find(asked.job(), asked.firing());
+        Optional<Outcome> refusal = pauses.find(asked.job()).<Outcome>map(Outcome.JobPaused::new)
+                .or(() -> run.isPresent() ? refusal(asked) : makeRoom(asked, transition));
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        int before = run.map(RunView::attempt).orElse(0);
+        requests.put(request);
+        return begin(asked, before + 1, Math.min(RunView.MOST_ATTEMPTS, before + asked.maxAttempts()), transition);
     }
 
     /** Returns whether the run is what an earlier claim of this session got. */
@@ -185,31 +234,46 @@ final class RunTable {
     }
 
     private Outcome create(ClaimRun asked, Transition transition) {
-        Optional<JobEntry> job = find(asked.job());
         if (mayHaveForgotten(asked.job(), asked.firing())) {
             return new Outcome.AlreadyClaimed(Optional.empty());
         }
+        return makeRoom(asked, transition).orElseGet(() -> begin(asked, 1, asked.maxAttempts(), transition));
+    }
+
+    /** Makes room for the first run of a firing, or returns why it cannot begin. */
+    private Optional<Outcome> makeRoom(ClaimRun asked, Transition transition) {
+        Optional<JobEntry> job = find(asked.job());
         var refusal = refusal(asked).or(() -> job.isEmpty() ? admit(asked, transition.at()) : Optional.empty());
         if (refusal.isPresent()) {
-            return refusal.get();
+            return refusal;
         }
         boolean full = job.filter(entry -> entry.size() >= quotas.runs().runs()).isPresent();
-        boolean makesRoom = full || bytes > sessions.meter().limit() / SHARES_OF_RUNS;
-        Optional<RunView> oldest = makesRoom ? job.flatMap(JobEntry::forgetOldest) : Optional.empty();
-        oldest.ifPresent(run -> grow(-size(run)));
+        boolean makesRoom = full || bytes + requests.counted() > sessions.meter().limit() / SHARES_OF_RUNS;
+        Optional<RunView> oldest = job.filter(entry -> makesRoom)
+                .flatMap(entry -> entry.forgetOldest(run -> requests.waiting(run.job(), run.firing()).isPresent()));
+        oldest.ifPresent(run -> {
+            grow(-size(run));
+            requests.forget(RunKey.of(run));
+        });
         if (full && oldest.isEmpty()) {
-            return new Outcome.QuotaReached("limit reached: " + quotas.runs().runs() + " runs of job " + asked.job()
-                    + " in progress. Wait until one has ended, or fire the job less often.");
+            return Optional.of(new Outcome.QuotaReached("limit reached: " + quotas.runs().runs() + " runs of job "
+                    + asked.job() + " in progress. Wait until one has ended, or fire the job less often."));
         }
-        return begin(asked, 1, asked.maxAttempts(), transition);
+        return Optional.empty();
     }
 
     Outcome begin(ClaimRun asked, int attempt, int maxAttempts, Transition transition) {
         JobEntry job = find(asked.job())
                 .orElseGet(() -> put(new JobEntry(asked.job(), former.take(asked.job().text()))));
+        Optional<RunView> before = job.find(asked.firing());
+        Optional<RequestView> request = requests.take(asked.job(), asked.firing());
         StateInvariant.ONE_RUN.check(
-                job.find(asked.firing()).map(RunView::state).filter(RunTable::excludesOthers).isEmpty(),
-                () -> asked + " beside " + job.find(asked.firing()));
+                before.filter(run -> request.isPresent() ? JobEntry.isClaimed(run) : excludesOthers(run.state()))
+                        .isEmpty(),
+                () -> asked + " beside " + before);
+        if (request.isPresent() || (before.isPresent() && schedules.has(asked.job()))) {
+            requests.begun(new RunKey(job.name(), asked.firing()), request, before);
+        }
         var run = new RunView(
                 job.name(),
                 asked.firing(),
@@ -219,20 +283,24 @@ final class RunTable {
                 attempt,
                 maxAttempts,
                 transition.position(),
-                transition.at());
+                transition.at(),
+                before.map(last -> last.round() + (last.hasSucceeded() ? 1 : 0)).orElse(0));
         put(run, job);
         noteClaimed(run);
         tell("run.claimed", run, transition);
         return new Outcome.RunFound(run);
     }
 
-    private Supplier<Outcome> delete(DeleteJob asked) {
+    private Supplier<Outcome> delete(DeleteJob asked, Transition transition) {
         Optional<JobEntry> job = find(asked.job());
         Optional<RunView> claim = job.flatMap(JobEntry::firstClaimed);
         if (claim.isPresent()) {
             return () -> new Outcome.AlreadyClaimed(claim);
         }
         job.ifPresent(this::delete);
+        requests.cancel(asked.job());
+        schedules.remove(asked.job());
+        follow(asked.job(), transition); // it begins again if instances still have it
         return Outcome.Done::new;
     }
 
@@ -253,6 +321,7 @@ final class RunTable {
     private void delete(JobEntry job) {
         jobs.remove(job.name().text());
         creators.removed(job.name().text());
+        requests.forget(job.name());
         sessions.meter().work(job.size());
         sessions.meter().shrink(EntrySizes.job(job.name()));
         grow(-job.all().stream().mapToLong(this::size).sum());
@@ -262,10 +331,7 @@ final class RunTable {
     /** Only a task that has succeeded leaves the mark {@link RunView#ONCE}, so that this mark tells of its success. */
     private Instant mark(JobEntry job) {
         Instant newest = job.newestFiring();
-        boolean hasSucceeded = job.find(newest)
-                .filter(run -> run.state() instanceof RunView.State.Finished finished
-                        && finished.verdict() == RunView.Verdict.SUCCEEDED)
-                .isPresent();
+        boolean hasSucceeded = job.find(newest).filter(RunView::hasSucceeded).isPresent();
         return spared().filter(newest::equals).isPresent() && !hasSucceeded ? newest.plusNanos(1) : newest;
     }
 
@@ -396,7 +462,8 @@ final class RunTable {
                 run.attempt(),
                 run.maxAttempts(),
                 run.claimed(),
-                run.claimedAt());
+                run.claimedAt(),
+                run.round());
         put(changed, find(run.job()).orElseThrow());
         return changed;
     }
@@ -444,14 +511,59 @@ final class RunTable {
         return pauses;
     }
 
-    /** Lists the jobs that have stored runs or are paused. */
+    JobSchedules schedules() {
+        return schedules;
+    }
+
+    List<StateSection> sections() {
+        return List.of(schedules, requests);
+    }
+
+    /** Returns a job with its newest {@code limit} runs before a firing. */
+    JobHistory history(JobName job, Optional<Instant> firing, int limit) {
+        List<RunView> runs = before(job, firing, limit);
+        return new JobHistory(
+                seen(job),
+                schedules.find(job),
+                schedules.instances(job),
+                find(job).map(JobEntry::forgottenThrough).orElseGet(() -> former.of(job.text())),
+                runs,
+                requests.attempts(runs),
+                find(job).flatMap(JobEntry::lastSuccess),
+                requests.waiting(job),
+                changed(job));
+    }
+
+    /** See {@link JobHistory#changed}. The end of a pause changes no run, but must count as a change. */
+    Position changed(JobName job) {
+        return Stream.of(
+                        find(job).map(JobEntry::changed).stream(),
+                        Stream.ofNullable(schedules.all().get(job.text())).map(ScheduleView::position),
+                        requests.waiting(job).stream().map(RequestView::position))
+                .flatMap(positions -> positions)
+                .max(Comparator.naturalOrder())
+                .filter(newest -> pauses.find(job).isEmpty())
+                .orElse(Position.ZERO);
+    }
+
+    boolean hasWaiting(JobName job) {
+        return !requests.waiting(job).isEmpty();
+    }
+
+    private JobView seen(JobName job) {
+        return find(job).map(entry -> entry.seen(pauses.find(job)))
+                .orElseGet(() -> new JobView(job, 0, Optional.empty(), pauses.find(job)));
+    }
+
+    /** Lists the jobs that have stored runs, a schedule or a pause. */
     List<JobView> page(Pages.Range range) {
-        var page = new TreeMap<String, JobView>();
-        Pages.page(pauses.all(), range, pause -> 1).forEach(pause ->
-                page.put(pause.job().text(), new JobView(pause.job(), 0, Optional.empty(), Optional.of(pause))));
-        Pages.page(jobs, range, job -> 1).forEach(job ->
-                page.put(job.name().text(), job.seen(pauses.find(job.name()))));
-        return page.values().stream().limit(range.limit()).toList();
+        return Stream.<NavigableMap<String, ?>>of(jobs, schedules.all(), pauses.all())
+                .flatMap(byName -> Pages.names(byName, range))
+                .distinct()
+                .sorted()
+                .limit(range.limit())
+                .map(name -> seen(new JobName(name)))
+                .toList();
     }
 
     /** Checks the runs for contradictions. */
@@ -465,6 +577,7 @@ final class RunTable {
             StateChecker.checkPast(job.changed(), applied, () -> "job " + job.name());
         }
         pauses.check(applied);
+        requests.check(this);
         StateChecker.check(creators.isWithin(names()), "only a job that exists has a creator", names()::toString);
         int ofSessions = claimed.values().stream().mapToInt(Set::size).sum();
         int seen = underWay;

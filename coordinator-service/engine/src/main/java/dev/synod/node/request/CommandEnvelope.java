@@ -46,6 +46,7 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
         return switch (command) {
             case Command.WithSession opening -> Math.max(needed(opening.open()), needed(opening.command()));
             case Command.AbandonRun abandon -> FeatureLevel.LEVEL_12;
+            case Command.OfRequest again -> FeatureLevel.LEVEL_12;
             case Command.Forced forced -> needed(forced.command());
             case Command.WithContext knowing -> needed(knowing.command());
             case Command.ByCaller asked -> needed(asked.command());

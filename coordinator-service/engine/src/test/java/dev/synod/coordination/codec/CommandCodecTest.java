@@ -15,6 +15,7 @@ import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.PublishId;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -81,7 +82,7 @@ class CommandCodecTest {
 
     /** The bytes of each kind of command. They show that a format has changed, which must not happen by accident. */
     static Stream<Golden> golden() {
-        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofEvents(), ofForce())
+        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofRequests(), ofEvents(), ofForce())
                 .flatMap(golden -> golden);
     }
 
@@ -224,6 +225,31 @@ class CommandCodecTest {
                                         Optional.empty(),
                                         new Command.Withdraw(REPORTS, X))),
                         "01 11 00 00 1c 04 616e6e61 00 00 0a 07 7265706f727473 01 78"));
+    }
+
+    private static Stream<Golden> ofRequests() {
+        return Stream.of(
+                new Golden(
+                        new Command.RequestRun(BILL, Instant.EPOCH, new RequestView.Asked(
+                                "anna", Optional.empty(), Optional.of("k"), RequestView.Force.YES)),
+                        "01 33 04 62696c6c 0000000000000000 00 04 616e6e61 00 01 01 6b 01"),
+                new Golden(
+                        new Command.CancelRequest(BILL, Instant.EPOCH, "anna"),
+                        "01 34 04 62696c6c 0000000000000000 00 04 616e6e61"),
+                new Golden(
+                        new Command.ClaimAgain(
+                                new Command.ClaimRun(BILL, Instant.EPOCH, SessionId.parse("p@1"), "p", 3),
+                                new Position(7),
+                                RequestView.Force.NO),
+                        "01 35 04 62696c6c 0000000000000000 00 01 70 01 01 70 03 01 07 00"),
+                new Golden(
+                        new Command.FailRun(
+                                new Command.FinishRun(
+                                        BILL, Instant.EPOCH, new FencingToken(1), RunView.Verdict.FAILED,
+                                        Optional.empty()),
+                                3,
+                                Duration.ofSeconds(10)),
+                        "01 36 04 62696c6c 0000000000000000 00 01 02 00 03 0a 00"));
     }
 
     private static Stream<Golden> ofManyLocksAndRuns() {

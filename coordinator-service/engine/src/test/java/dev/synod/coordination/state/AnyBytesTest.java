@@ -122,7 +122,7 @@ class AnyBytesTest {
         if (last > Long.MAX_VALUE - 100) {
             return; // no slots are left for commands
         }
-        var commands = new RandomCommands(seed).withTimedHolds().withSources();
+        var commands = new RandomCommands(seed).withTimedHolds().withRequests().withSources();
         state.sessions("", "", 10).forEach(session -> commands.heardOf(session.id()));
         state.topics().eventsAfter("", Position.ZERO, 10).forEach(commands::heardOf);
         for (int i = 1; i <= 12; i++) {

@@ -38,7 +38,7 @@ public final class CommandFuzzTest extends FuzzTarget {
 
     /** Random commands that refer to the sessions and events of those before. */
     private static byte[] history(long seed) {
-        var random = new RandomCommands(seed).withTimedHolds().withSources();
+        var random = new RandomCommands(seed).withTimedHolds().withRequests().withSources();
         var state = new CoordinationState();
         var known = new TreeSet<String>();
         var bytes = new ByteArrayOutputStream();

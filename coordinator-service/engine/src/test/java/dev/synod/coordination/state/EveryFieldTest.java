@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.NameUse;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.event.EventLimits;
@@ -48,7 +50,7 @@ class EveryFieldTest {
         }
         for (var rare : List.of(
                 forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs(), restored(500),
-                restored(700, 900), withKeysOfLevel11())) {
+                restored(700, 900), withKeysOfLevel11(), withOutagesAndRetries())) {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
@@ -64,6 +66,24 @@ class EveryFieldTest {
         var play = new Play();
         play.open("p");
         LongStream.of(firsts).forEach(play::beginCluster);
+        return play.coordination;
+    }
+
+    private static CoordinationState withOutagesAndRetries() {
+        var play = new Play();
+        var session = play.open("p");
+        play.say(new Command.UseNames(session, List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "every PT1H"))));
+        play.coordination.presidencyOpens(play.now().plusSeconds(60));
+        play.coordination.rowWritten(play.now());
+        var claim = new Command.ClaimRun(new JobName("bill"), Instant.EPOCH, session, "", 1);
+        play.say(claim);
+        for (int retry = 1; retry <= 2; retry++) {
+            var token = new FencingToken(play.position().number());
+            var end = new Command.FinishRun(
+                    claim.job(), claim.firing(), token, RunView.Verdict.FAILED, Optional.empty());
+            play.say(new Command.FailRun(end, 2, Play.TTL));
+            play.say(new Command.ClaimAgain(claim, play.position(), RequestView.Force.NO));
+        }
         return play.coordination;
     }
 

@@ -352,7 +352,7 @@ class InvariantsTest {
     class ONE_RUN {
 
         private final SessionEntry session = open();
-        private final RunTable runs = new RunTable(Quotas.STANDARD, sessions);
+        private final RunTable runs = new RunTable(Quotas.STANDARD, sessions, new NameTable(sessions));
 
         private Command.ClaimRun claim(SessionEntry by) {
             return new Command.ClaimRun(new JobName("bill"), Instant.EPOCH, by.id(), "", 3);

@@ -9,6 +9,7 @@ import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PublishId;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
@@ -276,9 +277,28 @@ final class LargestRequests {
     private void deleteJob() {
         var job = new JobName(name());
         run(job);
+        if (rules != Rules.LEVEL_11) {
+            repeat(job);
+        }
         say(new Command.PauseJob(job, text(256), text(256)));
         say(new Command.ResumeJob(job, text(256)));
         say(new Command.DeleteJob(job));
+    }
+
+    private void repeat(JobName job) {
+        var session = open(name());
+        var firing = Instant.ofEpochSecond(slot);
+        say(new Command.UseNames(session, List.of(new NameUse(NameUse.Kind.SCHEDULE, job.text(), text(1_024)))));
+        var force = RequestView.Force.NO;
+        var asked = new RequestView.Asked(text(256), Optional.of(text(256)), Optional.of(text(200)), force);
+        say(new Command.RequestRun(job, firing, asked));
+        var claim = new Command.ClaimRun(job, firing, session, text(256), 1);
+        say(new Command.ClaimAgain(claim, new Position(slot), force));
+        var finish = new Command.FinishRun(
+                job, firing, new FencingToken(slot), RunView.Verdict.FAILED, Optional.of(text(1_024)));
+        say(new Command.FailRun(finish, 1, Play.TTL));
+        say(new Command.CancelRequest(job, firing, text(256)));
+        say(new Command.CloseSession(session));
     }
 
     private static Command.Publish event(SessionId session, TopicName topic, List<EventId> causes) {

@@ -40,6 +40,7 @@ final class NaiveRuns {
             case ClaimRun claim -> claim(claim);
             case FinishRun finish -> finish(finish);
             case Command.AbandonRun abandon -> abandon(abandon);
+            case Command.OfRequest again -> throw new IllegalArgumentException("RepeatedRunsTest has " + again);
             case DeleteJob delete -> delete(delete);
             case Command.PauseJob(var job, var reason, var by) -> {
                 PauseView before = pauses.get(job);

@@ -6,6 +6,7 @@ import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.NameUse;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.name.AttemptId;
@@ -55,6 +56,7 @@ final class RandomCommands {
     private final RandomEvents events;
     private final LockMode permit;
     private Optional<Random> timed = Optional.empty();
+    private Optional<Random> requests = Optional.empty();
     private long now;
 
     RandomCommands(long seed) {
@@ -70,6 +72,12 @@ final class RandomCommands {
     /** Draws commands about holds with an end time too. Their times fit decrees that are a second apart. */
     RandomCommands withTimedHolds() {
         timed = Optional.of(new Random(force.nextLong()));
+        return this;
+    }
+
+    /** Draws commands that request runs, retry and repeat them too. */
+    RandomCommands withRequests() {
+        requests = Optional.of(new Random(force.nextLong()));
         return this;
     }
 
@@ -111,6 +119,12 @@ final class RandomCommands {
             command = new Command.Forced(force.nextBoolean() ? "anna" : "ben", reason, command);
         }
         said.add(command);
+        if (command instanceof Command.RequestRun request) {
+            claims.add(new Claim(request.job(), request.firing(), slot));
+        }
+        if (command instanceof Command.ClaimAgain again) {
+            claims.add(new Claim(again.job(), again.claim().firing(), slot));
+        }
         if (command instanceof Command.ClaimRun claim) {
             claims.add(new Claim(claim.job(), claim.firing(), slot));
         }
@@ -151,7 +165,31 @@ final class RandomCommands {
     }
 
     private Command fresh() {
-        return timed.filter(from -> from.nextInt(8) == 0).map(this::ofTimedHold).orElseGet(this::untimed);
+        return timed.filter(from -> from.nextInt(8) == 0)
+                .map(this::ofTimedHold)
+                .or(() -> requests.filter(from -> !claims.isEmpty() && from.nextInt(8) == 0).map(this::ofRequest))
+                .orElseGet(this::untimed);
+    }
+
+    private Command ofRequest(Random from) {
+        Claim last = claims.get(claims.size() - 1 - from.nextInt(Math.min(claims.size(), 2)));
+        var forced = from.nextBoolean() ? RequestView.Force.YES : RequestView.Force.NO;
+        var text = Optional.of("text" + from.nextInt(9)).filter(any -> from.nextBoolean());
+        var token = new FencingToken(last.slot());
+        return switch (from.nextInt(10)) {
+            case 0 -> new Command.CancelRequest(last.job(), last.firing(), "anna");
+            case 1, 2 -> new Command.RequestRun(
+                    last.job(), last.firing(), new RequestView.Asked("by" + from.nextInt(2), text, text, forced));
+            case 3, 4 -> new Command.FinishRun(last.job(), last.firing(), token, RunView.Verdict.SUCCEEDED, text);
+            case 5, 6 -> new Command.FailRun(
+                    new Command.FinishRun(last.job(), last.firing(), token, RunView.Verdict.FAILED, text),
+                    2,
+                    Duration.ofSeconds(from.nextInt(9)));
+            default -> new Command.ClaimAgain(
+                    new Command.ClaimRun(last.job(), last.firing(), known.getLast(), "runner", 2),
+                    new Position(last.slot()),
+                    forced);
+        };
     }
 
     private Command untimed() {

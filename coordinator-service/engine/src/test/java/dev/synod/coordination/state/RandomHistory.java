@@ -36,7 +36,7 @@ final class RandomHistory {
 
     RandomHistory(long seed) {
         this.seed = seed;
-        commands = new RandomCommands(seed).withTimedHolds().withSources();
+        commands = new RandomCommands(seed).withTimedHolds().withRequests().withSources();
         coordination = new CoordinationState(BOUNDS.get((int) (seed % BOUNDS.size())));
     }
 

@@ -386,6 +386,7 @@ final class Happenings {
             case EventContent.OfHold(HoldView hold) -> Optional.of(hold.session());
             case EventContent.OfCandidate(CandidateView candidate) -> Optional.of(candidate.session());
             case EventContent.OfRun(RunView run) -> Optional.of(run.session());
+            case EventContent.OfRequest request -> Optional.empty();
             case EventContent.OfJob job -> Optional.empty();
             case EventContent.OfMember member -> Optional.empty();
             case EventContent.OfFormerMember member -> Optional.empty();

@@ -27,12 +27,14 @@ import dev.synod.server.rest.http.WaitingRequests;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.service.ElectionService;
 import dev.synod.service.ExplanationService;
+import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
+import dev.synod.service.explanation.JobClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -44,6 +46,7 @@ import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomize
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.support.CronExpression;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadFeature;
@@ -71,6 +74,7 @@ import tools.jackson.databind.type.LogicalType;
     ElectionController.class,
     MultiHoldController.class,
     RunController.class,
+    JobController.class,
     ExplanationController.class,
     ClusterApiConfiguration.class,
     EventApiConfiguration.class,
@@ -105,6 +109,17 @@ public class RestConfiguration {
     @Bean
     ExplanationService explanations(NodeClient node) {
         return new ExplanationService(node, InstantSource.system());
+    }
+
+    /** The applications' schedulers use the same parser. */
+    @Bean
+    JobClock jobClock() {
+        return new JobClock(InstantSource.system(), text -> CronExpression.parse(text)::next);
+    }
+
+    @Bean
+    JobService jobService(NodeClient node, JobClock clock) {
+        return new JobService(node, clock);
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package dev.synod.server.rest;
 
 import dev.synod.api.ClaimRequest;
-import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
@@ -9,7 +8,6 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
-import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
@@ -42,19 +40,11 @@ class RunController {
         this.contexts = contexts;
     }
 
-    @GetMapping(produces = MediaTypes.JSON)
-    @AcceptsListingParameters
-    @RequiresRight(value = Operation.READ_JOBS, to = RequiresRight.Scope.WHOLE_PREFIX)
-    @ApiOperation(description = "Lists the jobs that have stored runs or are paused, by name.", body = JobPage.class)
-    Result<JobPage> jobs(RestRequest request) {
-        return runs.jobs(RequestContexts.page(request), contexts.of(request));
-    }
-
     @DeleteMapping("/{job}")
     @RequiresRight(Operation.DELETE_JOBS)
     @ApiOperation(
-            description = "Deletes a job with its runs, unless one is claimed. Firings up to the newest that it had "
-                    + "are not run again. Succeeds also if there is no such job.",
+            description = "Deletes a job with its runs, requests and schedule, unless a run is claimed. Firings up to "
+                    + "the newest that it had are not run again. Succeeds also if there is no such job.",
             status = 204,
             problems = ProblemType.ALREADY_CLAIMED)
     Result<Result.Done> delete(@PathVariable String job, RestRequest request) {
@@ -108,8 +98,8 @@ class RunController {
     @AcceptsParameters({ApiParameter.REASON, ApiParameter.SYNOD_CONTEXT})
     @RequiresRight(value = Operation.RUN_JOBS, forceable = true)
     @ApiOperation(
-            description = "Reports how a run ended; it is never run again, unless the outcome is `abandoned`. A "
-                    + "repeated request returns the first answer.",
+            description = "Reports how a run ended; it runs again only if the outcome is `abandoned`, if it has "
+                    + "`retries` left, or on request. A repeated request returns the first answer.",
             body = Run.class,
             problems = {
                 ProblemType.NO_SUCH_RUN,

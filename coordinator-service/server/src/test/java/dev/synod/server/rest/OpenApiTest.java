@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Candidate;
 import dev.synod.api.Cluster;
+import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.Explanation;
 import dev.synod.api.FinishedUpgrade;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
+import dev.synod.api.Job;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
@@ -22,6 +25,7 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.api.Vacancy;
@@ -96,6 +100,10 @@ class OpenApiTest {
                     MultiHold.class,
                     Run.class,
                     RunPage.class,
+                    Job.class,
+                    FiringPage.class,
+                    DueRuns.class,
+                    RunRequest.class,
                     RepeatableRuns.class,
                     Vacancy.class,
                     JobPage.class,

@@ -35,6 +35,11 @@ public enum ApiParameter {
             "2026-01-01T12:00:00Z",
             "Only firings before this one: `next` of the previous answer."),
     WAITING_SESSION(Place.QUERY, "session", "billing-0@1042", "Only the waits of this session."),
+    CATCH_UP(
+            Place.QUERY,
+            "catchUp",
+            "6h",
+            "Which firings without a run are due: `last`, or those within this time. Default: none."),
     FENCING_TOKEN(Place.QUERY, "fencingToken", "1077", "The fencing token of the hold."),
     KEEP_FOR(
             Place.QUERY,

@@ -5,11 +5,15 @@ import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.Cluster;
+import dev.synod.api.DueRun;
+import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.EmptyRequest;
 import dev.synod.api.Explanation;
 import dev.synod.api.FinishedUpgrade;
+import dev.synod.api.Firing;
+import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.Job;
@@ -30,8 +34,10 @@ import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
+import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.Subject;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
@@ -123,6 +129,20 @@ final class Examples {
 
     private static final JobPause PAUSE = new JobPause(RUN.job(), "no paper", "anna", 1090, AT);
 
+    private static final Job JOB = new Job(
+            RUN.job(), 7, Optional.of(RUN), Optional.of(PAUSE), Optional.of("cron 0 0 12 * * * in UTC"),
+            Optional.of(AT.plusSeconds(86_400)), 2, Optional.empty(), 0, Optional.of(AT.minusSeconds(86_390)), 0);
+
+    private static final Firing MISSED = new Firing(
+            AT, Firing.State.missed, Optional.empty(), List.of(), Optional.of(Firing.Cause.no_instance),
+            Optional.empty(), Optional.empty());
+
+    private static final RunRequest REQUEST = new RunRequest(
+            RUN.job(), AT, 1095, AT.plusSeconds(600), AT.plusSeconds(600), 0, false, Optional.of("anna"),
+            Optional.of("the bank is back"));
+
+    private static final DueRun DUE = new DueRun(AT, DueRun.Kind.requested, Optional.of(1095L), 0, Optional.empty());
+
     private static final Lock LOCK = new Lock(
             "ledger",
             Optional.of("exclusive"),
@@ -174,10 +194,14 @@ final class Examples {
             Map.entry(RepeatableRuns.class, new RepeatableRuns(List.of(), 1080)),
             Map.entry(Vacancy.class, new Vacancy(1080, Optional.of(AT))),
             Map.entry(RunPage.class, new RunPage(List.of(RUN), Optional.of(AT))),
+            Map.entry(Job.class, JOB),
+            Map.entry(JobPage.class, new JobPage(List.of(JOB), Optional.empty())),
+            Map.entry(FiringPage.class, new FiringPage(List.of(MISSED), Optional.empty())),
+            Map.entry(DueRuns.class, new DueRuns(List.of(DUE), 1095)),
+            Map.entry(RunRequest.class, REQUEST),
             Map.entry(
-                    JobPage.class,
-                    new JobPage(
-                            List.of(new Job(RUN.job(), 7, Optional.of(RUN), Optional.of(PAUSE))), Optional.empty())),
+                    StartRunRequest.class,
+                    new StartRunRequest(Optional.of(AT.toString()), Optional.of(false), REQUEST.reason())),
             Map.entry(JobPause.class, PAUSE),
             Map.entry(
                     UseNamesRequest.class,

@@ -1,0 +1,36 @@
+package dev.synod.coordination;
+
+import dev.synod.coordination.name.Position;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the instances of a job have declared, and when the job could not run.
+ *
+ * @param text the schedule; empty if the job only runs on request. The state does not interpret it
+ * @param position where it was first declared
+ * @param since wall-clock time of that decree; earlier firings were not missed
+ * @param gaps the newest times in which it could not run
+ */
+public record ScheduleView(Optional<String> text, Position position, Instant since, List<Gap> gaps) {
+
+    /**
+     * A time in which a job could not run, by the wall clocks of decrees.
+     *
+     * @param until {@link Instant#MAX} if it still lasts
+     */
+    public record Gap(Cause cause, Instant from, Instant until) {
+
+        public boolean lasts() {
+            return until.equals(Instant.MAX);
+        }
+    }
+
+    /** Why a job could not run. If several apply, the first is told. */
+    public enum Cause {
+        PAUSED,
+        NO_INSTANCE,
+        NO_MAJORITY
+    }
+}

@@ -1,0 +1,299 @@
+package dev.synod.service;
+
+import dev.synod.api.DueRun;
+import dev.synod.api.DueRuns;
+import dev.synod.api.DurationText;
+import dev.synod.api.Firing;
+import dev.synod.api.FiringPage;
+import dev.synod.api.Job;
+import dev.synod.api.JobPage;
+import dev.synod.api.RunRequest;
+import dev.synod.api.StartRunRequest;
+import dev.synod.api.Timetable;
+import dev.synod.coordination.Command;
+import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.JobHistory.Attempts;
+import dev.synod.coordination.Outcome;
+import dev.synod.coordination.RequestView;
+import dev.synod.coordination.RunView;
+import dev.synod.coordination.ScheduleView;
+import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.Position;
+import dev.synod.coordination.state.CoordinationState;
+import dev.synod.service.RequestContext.Consistency;
+import dev.synod.service.RequestValidation.DurationLimits;
+import dev.synod.service.explanation.JobCalendar;
+import dev.synod.service.explanation.JobClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Jobs against their schedules: what has run, what is missing and what is due; and requests for runs. */
+public final class JobService {
+
+    private static final DurationLimits CATCH_UP =
+            new DurationLimits(Duration.ofSeconds(1), Duration.ofDays(1_000), Duration.ZERO);
+
+    private static final Listing<JobHistory> JOBS = new Listing<>(
+            (state, search) -> (prefix, after, limit) -> JobCalendar.histories(state, prefix, after, limit),
+            job -> job.name().text(),
+            Map.of("run", Comparator.comparing(JobService::newestClaim).reversed()));
+
+    private final NodeClient node;
+    private final JobClock clock;
+
+    public JobService(NodeClient node, JobClock clock) {
+        this.node = node;
+        this.clock = clock;
+    }
+
+    /**
+     * Who asks for a run.
+     *
+     * @param name the caller's name
+     * @param key the idempotency key
+     */
+    public record Sender(String name, Optional<String> key) {}
+
+    /** The parameters of a request for the due runs. */
+    public record Poll(Optional<String> catchUp, Optional<String> afterPosition, Optional<String> waitAtMost) {}
+
+    // ---- jobs and firings
+
+    /** Lists the jobs that have stored runs, a schedule or a pause, by name. */
+    public Result<JobPage> jobs(PageRequest listing, RequestContext request) {
+        return JOBS.answer(listing, node, request, listed -> new JobPage(listed.map(this::summary), listed.next()));
+    }
+
+    private static Position newestClaim(JobHistory history) {
+        return history.job().newest().map(RunView::claimed).orElse(Position.ZERO);
+    }
+
+    public Result<Job> job(String job, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("job", job, JobName::new);
+        var found = node.show(
+                fields,
+                request,
+                state -> state.history(name.orElseThrow(), Optional.empty(), JobCalendar.RECENT + 1),
+                history -> Optional.of(history).filter(JobHistory::exists).map(this::summary));
+        return Result.found(found, Problems.noSuchJob());
+    }
+
+    private Job summary(JobHistory history) {
+        var calendar = clock.calendar(history);
+        return new Job(
+                history.name().text(),
+                history.job().runs(),
+                history.job().newest().map(ApiMapper::run),
+                history.job().pause().map(ApiMapper::pause),
+                history.schedule().flatMap(ScheduleView::text),
+                calendar.next(),
+                history.instances(),
+                calendar.overdueSince(),
+                calendar.recentlyMissed().size(),
+                history.lastSuccess().flatMap(RunView::endedAt),
+                history.waiting().size());
+    }
+
+    /**
+     * Lists the firings of a job that have a stored run, were missed or are requested, the newest first.
+     *
+     * @param before only firings before this one: the field {@code next} of the previous page
+     */
+    public Result<FiringPage> firings(
+            String job, Optional<String> limit, Optional<String> before, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("job", job, JobName::new);
+        int most = PageRequest.limit(fields, limit);
+        var end = before.flatMap(text -> fields.read("before", text, RequestValidation::instant));
+        return node.show(
+                fields,
+                request,
+                state -> state.history(name.orElseThrow(), end, most + 2),
+                history -> page(clock.calendar(history), end.orElse(Instant.MAX), most));
+    }
+
+    private static FiringPage page(JobCalendar calendar, Instant before, int limit) {
+        var missed = new TreeSet<>(calendar.missed(Instant.MIN, before.minusNanos(1), limit + 1));
+        var all = new TreeSet<>(missed);
+        calendar.history().runs().forEach(run -> all.add(run.firing()));
+        calendar.history().waiting().forEach(request -> all.add(request.firing()));
+        var newest = all.headSet(before, false).descendingSet();
+        List<Firing> page = newest.stream()
+                .limit(limit)
+                .map(due -> firing(due, Optional.of(due).filter(missed::contains).map(calendar::cause), calendar))
+                .toList();
+        return new FiringPage(page, newest.size() > limit ? Optional.of(page.getLast().firing()) : Optional.empty());
+    }
+
+    private static Firing firing(Instant due, Optional<Firing.Cause> cause, JobCalendar calendar) {
+        var run = calendar.run(due).map(ApiMapper::run);
+        var waiting = calendar.history().waiting(due);
+        var attempts = calendar.history().attempts(due);
+        return new Firing(
+                due,
+                run.map(known -> Firing.State.valueOf(known.state().name()))
+                        .orElse(waiting.isPresent() ? Firing.State.requested : Firing.State.missed),
+                run,
+                attempts.map(Attempts::earlier).orElse(List.of()).stream().map(ApiMapper::run).toList(),
+                cause,
+                waiting.map(ApiMapper::request),
+                attempts.flatMap(Attempts::begunFor).map(ApiMapper::request));
+    }
+
+    // ---- requests
+
+    /** Asks that one instance runs a job now, or one of its firings again. */
+    public Result<RunRequest> request(String job, StartRunRequest body, Sender sender, RequestContext request) {
+        RequestValidation.checkIdempotencyKey(sender.key());
+        var fields = new RequestValidation();
+        var name = fields.read("job", job, JobName::new);
+        var named = body.firing().flatMap(text -> fields.read("firing", text, RequestValidation::instant));
+        new OperatorReason(sender.name(), body.reason()).check(fields);
+        fields.check();
+        var asked = new RequestView.Asked(sender.name(), body.reason(), sender.key(), RunService.force(body.force()));
+        var firing = named.orElseGet(() -> clock.instant().truncatedTo(ChronoUnit.MILLIS));
+        var command = new Command.RequestRun(name.orElseThrow(), firing, asked);
+        if (named.isEmpty()) {
+            return submit(command, request);
+        }
+        return node.show(
+                Consistency.LINEARIZABLE,
+                state -> state.history(command.job(), Optional.of(firing.plusNanos(1)), 1),
+                (history, position) -> objection(firing, clock.calendar(history))
+                        .<Result<RunRequest>>map(why -> new Result.Failed<>(Problems.invalid("firing", why), position))
+                        .orElseGet(() -> submit(command, request)),
+                request);
+    }
+
+    /** A mistyped time would run the job for a firing of its own, beside the one that was meant. */
+    private Optional<String> objection(Instant firing, JobCalendar calendar) {
+        if (calendar.run(firing).isPresent() || calendar.history().waiting(firing).isPresent()) {
+            return Optional.empty();
+        }
+        if (firing.isAfter(clock.instant())) {
+            return Optional.of("must not be in the future");
+        }
+        return calendar.timetable().filter(times -> !times.has(firing)).map(times -> "has no run, and is not in the"
+                + " schedule '" + calendar.history().schedule().flatMap(ScheduleView::text).orElseThrow() + "'"
+                + before(firing, times).map(due -> ". The firing before it is " + due).orElse(""));
+    }
+
+    private static Optional<Instant> before(Instant time, Timetable times) {
+        return times.newest(time.minus(Duration.ofDays(366)), time, 1).stream().findFirst();
+    }
+
+    private Result<RunRequest> submit(Command.RequestRun command, RequestContext request) {
+        var answer = node.submit(command, request.waiter().limit(NodeClient.REQUEST_TIME), request);
+        return node.result(answer, request, (outcome, position) -> outcome instanceof Outcome.RunRequested(var made)
+                ? new Result.Ok<>(ApiMapper.request(made), position)
+                : new Result.Failed<>(Problems.notRequested(outcome), position));
+    }
+
+    /**
+     * Drops the request or retry that waits for a firing. Succeeds too if there is none.
+     *
+     * @param by the caller's name
+     */
+    public Result<Result.Done> cancel(String job, String firing, String by, RequestContext request) {
+        var fields = new RequestValidation();
+        var name = fields.read("job", job, JobName::new);
+        var due = fields.read("firing", firing, RequestValidation::instant);
+        fields.check();
+        return node.command(new Command.CancelRequest(name.orElseThrow(), due.orElseThrow(), by), request);
+    }
+
+    // ---- what is due
+
+    /**
+     * Lists what the instances of a job should claim: requests, retries, abandoned runs, and the next firing to make
+     * up. That is one at a time, so that they begin in order.
+     */
+    public Result<DueRuns> due(String job, Poll poll, RequestContext request) {
+        var fields = new RequestValidation();
+        var read = fields.read("job", job, JobName::new);
+        var catchUp = poll.catchUp().flatMap(text -> fields.read("catchUp", text, this::catchUp));
+        var after = fields.number("afterPosition", poll.afterPosition(), 0).map(Position::new).orElse(Position.ZERO);
+        var wait = fields.duration("wait", poll.waitAtMost(), DurationLimits.WAIT);
+        var consistency = request.consistency(fields);
+        fields.check();
+        JobName name = read.orElseThrow();
+        Predicate<CoordinationState> hasNews = state -> {
+            Position changed = state.historyChanged(name);
+            return changed.equals(Position.ZERO) // paused: the caller must ask from zero, to hear of the resumption
+                    ? after.isAfter(changed)
+                    : changed.isAfter(after)
+                            && (catchUp.isPresent()
+                                    || state.hasWaitingRun(name)
+                                    || !state.repeatableRuns(name, 1).isEmpty());
+        };
+        if (!RunService.await(node, hasNews, wait, request)) {
+            return node.overloaded();
+        }
+        return node.show(
+                consistency,
+                state -> DueFacts.of(state, name, catchUp.isPresent() ? Integer.MAX_VALUE : 0),
+                (facts, position) -> new Result.Ok<>(due(facts, catchUp), position),
+                request);
+    }
+
+    private Function<JobCalendar, Optional<Instant>> catchUp(String text) {
+        if (text.equals("last")) {
+            return JobCalendar::lastWithoutRun;
+        }
+        try {
+            Duration within = CATCH_UP.read(text);
+            return calendar -> calendar.firstWithoutRun(clock.instant().minus(within));
+        } catch (IllegalArgumentException unreadable) {
+            throw new IllegalArgumentException("must be last, or a duration from " + DurationText.format(
+                    CATCH_UP.least()) + " to " + DurationText.format(CATCH_UP.most()) + " such as 6h", unreadable);
+        }
+    }
+
+    /** @param requested the stored runs of the firings for which requests wait */
+    private record DueFacts(JobHistory history, List<RunView> abandoned, List<RunView> requested) {
+
+        static DueFacts of(CoordinationState state, JobName job, int runs) {
+            var history = state.history(job, Optional.empty(), runs);
+            return new DueFacts(
+                    history,
+                    state.repeatableRuns(job, RunService.MOST_REPEATABLE),
+                    history.waiting().stream().flatMap(request -> state.run(job, request.firing()).stream()).toList());
+        }
+    }
+
+    private DueRuns due(DueFacts facts, Optional<Function<JobCalendar, Optional<Instant>>> catchUp) {
+        var due = new TreeMap<Instant, DueRun>();
+        if (facts.history().job().pause().isEmpty()) {
+            catchUp.flatMap(which -> which.apply(clock.calendar(facts.history()))).ifPresent(firing ->
+                    due.put(firing, new DueRun(firing, DueRun.Kind.missed, Optional.empty(), 0, Optional.empty())));
+            facts.abandoned().forEach(run -> due.put(run.firing(), new DueRun(
+                    run.firing(), DueRun.Kind.abandoned, Optional.empty(), 0, Optional.of(ApiMapper.run(run)))));
+            facts.history().waiting().forEach(request -> due.put(request.firing(), due(request, facts)));
+        }
+        return new DueRuns(List.copyOf(due.values()), facts.history().changed().number());
+    }
+
+    private DueRun due(RequestView request, DueFacts facts) {
+        // Rounded up, and never more than the pause: the decree's time is that of another clock.
+        long left = Duration.between(clock.instant(), request.notBefore()).plusNanos(999_999).toMillis();
+        return new DueRun(
+                request.firing(),
+                request.retries() > 0 ? DueRun.Kind.retry : DueRun.Kind.requested,
+                Optional.of(request.position().number()),
+                Math.clamp(left, 0, Duration.between(request.at(), request.notBefore()).toMillis()),
+                facts.requested().stream()
+                        .filter(run -> run.firing().equals(request.firing()))
+                        .findFirst()
+                        .map(ApiMapper::run));
+    }
+}

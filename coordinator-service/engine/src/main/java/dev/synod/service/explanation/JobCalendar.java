@@ -1,0 +1,197 @@
+package dev.synod.service.explanation;
+
+import dev.synod.api.Firing;
+import dev.synod.api.Timetable;
+import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.RunView;
+import dev.synod.coordination.ScheduleView;
+import dev.synod.coordination.ScheduleView.Cause;
+import dev.synod.coordination.ScheduleView.Gap;
+import dev.synod.coordination.state.CoordinationState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Compares the schedule of a job with its runs: which firings were missed, and why. Nothing of this is stored, so a run
+ * that begins late takes the place of its missed firing. It evaluates cron expressions, so it must not run on the
+ * node's event loop.
+ */
+public final class JobCalendar {
+
+    /** How many of a job's newest firings {@link #recentlyMissed} looks at. */
+    public static final int RECENT = 100;
+
+    private static final Duration DAY = Duration.ofDays(1);
+
+    /** A firing is missed if it is late by its period, but by no less and no more than these. */
+    private static final Duration LEAST_GRACE = Duration.ofSeconds(5);
+
+    private static final Duration MOST_GRACE = Duration.ofMinutes(1);
+
+    private final JobHistory history;
+    private final Optional<Timetable> timetable;
+    private final Instant now;
+    private final NavigableMap<Instant, RunView> runs = new TreeMap<>();
+    private final List<Gap> gaps;
+
+    /** Nothing is known of the firings up to this time. */
+    private final Instant begin;
+
+    JobCalendar(JobHistory history, Timetable.Cron cron, Instant now) {
+        this.history = history;
+        this.now = now;
+        timetable = history.schedule().flatMap(ScheduleView::text).flatMap(text -> Timetable.read(text, cron));
+        history.runs().forEach(run -> runs.put(run.firing(), run));
+        gaps = Stream.concat(
+                        history.schedule().stream().flatMap(schedule -> schedule.gaps().stream()),
+                        history.job().pause().stream().map(pause -> new Gap(Cause.PAUSED, pause.at(), Instant.MAX)))
+                .sorted(Comparator.comparing(Gap::cause))
+                .toList();
+        Instant since = history.schedule().map(ScheduleView::since).orElse(now);
+        begin = later(since, history.forgottenThrough().orElse(since));
+    }
+
+    /** Returns the first jobs, with what {@link #recentlyMissed} needs. Runs on the node's event loop. */
+    public static List<JobHistory> histories(CoordinationState state, String prefix, String after, int limit) {
+        return state.jobs(prefix, after, limit).stream()
+                .map(job -> state.history(job.name(), Optional.empty(), RECENT + 1))
+                .toList();
+    }
+
+    public JobHistory history() {
+        return history;
+    }
+
+    public Optional<Timetable> timetable() {
+        return timetable;
+    }
+
+    public Optional<RunView> run(Instant firing) {
+        return Optional.ofNullable(runs.get(firing));
+    }
+
+    public Optional<Instant> next() {
+        return timetable.map(times -> times.next(now)).filter(next -> !next.equals(Instant.MAX));
+    }
+
+    /** Returns whether the schedule that is known now was in force for this firing. */
+    boolean covers(Instant firing) {
+        return timetable.isPresent() && firing.isAfter(begin);
+    }
+
+    /** Returns whether a run for this firing should have begun by now. */
+    boolean isLate(Instant firing) {
+        Duration period = Duration.between(firing, timetable.orElseThrow().next(firing));
+        Duration grace = Collections.min(List.of(MOST_GRACE, Collections.max(List.of(LEAST_GRACE, period))));
+        return lastCall(firing).plus(grace).isBefore(now);
+    }
+
+    private Instant lastCall(Instant firing) {
+        return firing.plus(timetable.map(Timetable::leeway).orElse(Duration.ZERO));
+    }
+
+    /**
+     * Returns the missed ones among the newest {@code limit} late firings in this time, the newest first. The history
+     * must have more than so many runs until then, or all.
+     */
+    public List<Instant> missed(Instant after, Instant until, int limit) {
+        return timetable.stream()
+                .flatMap(times -> times.newest(later(after, begin), earlier(until, newestLate(times)), limit).stream())
+                .filter(firing -> !runs.containsKey(firing))
+                .filter(firing -> runs.size() <= limit || firing.isAfter(runs.firstKey()))
+                .toList();
+    }
+
+    private Instant newestLate(Timetable times) {
+        Instant called = now.minus(times.leeway());
+        Instant surely = called.minus(MOST_GRACE);
+        var newest = times.newest(surely, called.minus(LEAST_GRACE), 1);
+        if (newest.isEmpty()) {
+            return surely;
+        }
+        return isLate(newest.getFirst()) ? newest.getFirst() : newest.getFirst().minusNanos(1);
+    }
+
+    /** Returns the missed firings of the last day that nobody has wanted so, the newest first. */
+    public List<Instant> recentlyMissed() {
+        Duration leeway = timetable.map(Timetable::leeway).orElse(Duration.ZERO);
+        return missed(now.minus(DAY).minus(leeway), now, RECENT).stream()
+                .filter(firing -> switch (cause(firing)) {
+                    case paused, still_running -> false;
+                    case no_instance, no_majority, not_claimed -> true;
+                })
+                .toList();
+    }
+
+    /** Returns the oldest missed firing after the newest run. Beside a run, a job may be late for a minute. */
+    public Optional<Instant> overdueSince() {
+        Instant newest = history.job().newest().map(RunView::firing).orElse(begin);
+        return firstWithoutRun(newest)
+                .filter(firing -> history.job().pause().isEmpty() && isLate(firing))
+                .filter(firing ->
+                        cause(firing) != Firing.Cause.still_running || firing.plus(MOST_GRACE).isBefore(now));
+    }
+
+    /** Returns the oldest firing after this time that is due and has no run, unless the job was paused then. */
+    public Optional<Instant> firstWithoutRun(Instant after) {
+        if (timetable.isEmpty()) {
+            return Optional.empty();
+        }
+        for (Instant firing = timetable.get().next(later(after, begin)); !firing.isAfter(now); ) {
+            Optional<Gap> pause = gap(firing).filter(gap -> gap.cause() == Cause.PAUSED);
+            if (pause.isEmpty() && !runs.containsKey(firing)) {
+                return Optional.of(firing);
+            }
+            firing = timetable.get().next(earlier(now, later(firing, pause.map(Gap::until).orElse(firing))));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the newest firing that is due, if it has no run and the job was not paused then. */
+    public Optional<Instant> lastWithoutRun() {
+        return timetable.flatMap(times -> times.newest(begin, now, 1).stream().findFirst())
+                .flatMap(last -> firstWithoutRun(last.minusNanos(1)));
+    }
+
+    /** Returns why nobody has run a firing when it was due. */
+    public Firing.Cause cause(Instant firing) {
+        return gap(firing)
+                .map(gap -> switch (gap.cause()) {
+                    case PAUSED -> Firing.Cause.paused;
+                    case NO_INSTANCE -> Firing.Cause.no_instance;
+                    case NO_MAJORITY -> Firing.Cause.no_majority;
+                })
+                .orElseGet(() ->
+                        inProgressAt(firing).isPresent() ? Firing.Cause.still_running : Firing.Cause.not_claimed);
+    }
+
+    /** Returns a time in which the job could not run, and in which its scheduler may have called for this firing. */
+    Optional<Gap> gap(Instant firing) {
+        Instant lastCall = lastCall(firing);
+        return gaps.stream().filter(gap -> !gap.from().isAfter(lastCall) && !gap.until().isBefore(firing)).findFirst();
+    }
+
+    /** Returns an attempt that was in progress when the scheduler may have called for this firing. */
+    Optional<RunView> inProgressAt(Instant firing) {
+        Instant lastCall = lastCall(firing);
+        return Stream.concat(
+                        history.runs().stream(), history.attempts().stream().flatMap(run -> run.earlier().stream()))
+                .filter(run -> !run.claimedAt().isAfter(lastCall) && run.endedAt().filter(firing::isAfter).isEmpty())
+                .findFirst();
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+}

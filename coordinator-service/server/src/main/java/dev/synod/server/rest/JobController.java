@@ -1,0 +1,120 @@
+package dev.synod.server.rest;
+
+import dev.synod.api.DueRuns;
+import dev.synod.api.FiringPage;
+import dev.synod.api.Job;
+import dev.synod.api.JobPage;
+import dev.synod.api.ProblemType;
+import dev.synod.api.RunRequest;
+import dev.synod.api.StartRunRequest;
+import dev.synod.server.rest.http.AcceptsListingParameters;
+import dev.synod.server.rest.http.AcceptsParameters;
+import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
+import dev.synod.server.security.Operation;
+import dev.synod.server.security.RequiresRight;
+import dev.synod.service.JobService;
+import dev.synod.service.Result;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** The endpoints that compare jobs with their schedules, and ask for runs. */
+@Controller
+@RequestMapping("/v1/jobs")
+class JobController {
+
+    private final JobService jobs;
+    private final RequestContexts contexts;
+
+    JobController(JobService jobs, RequestContexts contexts) {
+        this.jobs = jobs;
+        this.contexts = contexts;
+    }
+
+    @GetMapping(produces = MediaTypes.JSON)
+    @AcceptsListingParameters
+    @RequiresRight(value = Operation.READ_JOBS, to = RequiresRight.Scope.WHOLE_PREFIX)
+    @ApiOperation(
+            description = "Lists the jobs that have stored runs, a schedule or a pause, by name.", body = JobPage.class)
+    Result<JobPage> jobs(RestRequest request) {
+        return jobs.jobs(RequestContexts.page(request), contexts.of(request));
+    }
+
+    @GetMapping(path = "/{job}", produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.CONSISTENCY)
+    @RequiresRight(Operation.READ_JOBS)
+    @ApiOperation(
+            description = "Shows a job: its schedule, its newest run, and whether firings are missing.",
+            body = Job.class,
+            problems = ProblemType.NOT_FOUND)
+    Result<Job> job(@PathVariable String job, RestRequest request) {
+        return jobs.job(job, contexts.of(request));
+    }
+
+    @GetMapping(path = "/{job}/firings", produces = MediaTypes.JSON)
+    @AcceptsParameters({ApiParameter.LIMIT, ApiParameter.BEFORE, ApiParameter.CONSISTENCY})
+    @RequiresRight(Operation.READ_JOBS)
+    @ApiOperation(
+            description = "Lists the firings of a job that have a stored run, were missed or are requested, the "
+                    + "newest first.",
+            body = FiringPage.class)
+    Result<FiringPage> firings(@PathVariable String job, RestRequest request) {
+        return jobs.firings(
+                job, ApiParameter.LIMIT.in(request), ApiParameter.BEFORE.in(request), contexts.of(request));
+    }
+
+    @PostMapping(path = "/{job}/run-requests", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.IDEMPOTENCY_KEY)
+    @RequiresRight(Operation.RUN_JOBS)
+    @ApiOperation(
+            description = "Asks that one instance runs the job now, or one of its firings again. The request waits "
+                    + "until an instance claims it. A firing that has succeeded needs `force`.",
+            body = RunRequest.class,
+            problems = {
+                ProblemType.NOT_FOUND,
+                ProblemType.ALREADY_CLAIMED,
+                ProblemType.JOB_PAUSED,
+                ProblemType.NOT_UPGRADED,
+                ProblemType.TOO_MANY_REQUESTS
+            })
+    Result<RunRequest> requestRun(@PathVariable String job, @RequestBody StartRunRequest body, RestRequest request) {
+        var sender = new JobService.Sender(request.caller().name(), RequestContexts.idempotencyKey(request));
+        return jobs.request(job, body, sender, contexts.of(request));
+    }
+
+    @DeleteMapping("/{job}/run-requests/{firing}")
+    @RequiresRight(Operation.RUN_JOBS)
+    @ApiOperation(
+            description = "Cancels the request or retry that waits for a firing. Succeeds also if there is none.",
+            status = 204,
+            problems = ProblemType.NOT_UPGRADED)
+    Result<Result.Done> cancelRun(@PathVariable String job, @PathVariable String firing, RestRequest request) {
+        return jobs.cancel(job, firing, request.caller().name(), contexts.of(request));
+    }
+
+    @GetMapping(path = "/{job}/due-runs", produces = MediaTypes.JSON)
+    @AcceptsParameters({
+        ApiParameter.CATCH_UP, ApiParameter.AFTER_POSITION, ApiParameter.WAIT, ApiParameter.CONSISTENCY
+    })
+    @RequiresRight(Operation.READ_JOBS)
+    @ApiOperation(
+            description = "Lists what the instances of a job should claim: requests, retries, abandoned runs, and the "
+                    + "next firing to make up. With `wait`: as soon as the job has changed after `afterPosition` and "
+                    + "may have such a firing, or at the end of that time.",
+            body = DueRuns.class)
+    Result<DueRuns> dueRuns(@PathVariable String job, RestRequest request) {
+        var poll = new JobService.Poll(
+                ApiParameter.CATCH_UP.in(request),
+                ApiParameter.AFTER_POSITION.in(request),
+                ApiParameter.WAIT.in(request));
+        return jobs.due(job, poll, contexts.of(request));
+    }
+}
