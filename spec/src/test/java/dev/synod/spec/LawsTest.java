@@ -20,6 +20,7 @@ class LawsTest {
     private static final List<String> TIMED_HOLDS = List.of("KEPT_AT_WORK", "KEPT_AT_LEAST", "NOT_LEFT_BEHIND");
     private static final List<String> GUARD_ROWS = List.of("FENCED", "NO_LOST_UPDATE");
     private static final List<String> ELECTIONS = List.of("TOKEN_GROWS", "ONE_LEADER", "TERM_GROWS");
+    private static final List<String> PARTITIONS = List.of("FINISHED_FIRST", "ALL_OWNED", "EVEN", "NO_NEEDLESS_MOVE");
     private static final List<String> MANY_LOCKS =
             List.of("ONE_HOLDER", "ALL_OR_NONE", "TOKEN_GROWS", "FIFO", "NO_DEADLOCK", "WITHHELD");
     private static final List<String> RUNS = List.of(
@@ -66,6 +67,7 @@ class LawsTest {
                         laws("GuardRows", "MCGuardRows", GUARD_ROWS),
                         laws("TimedHolds", "MCTimedHolds", TIMED_HOLDS),
                         laws("Elections", "MCElections", ELECTIONS),
+                        laws("Partitions", "MCPartitions", PARTITIONS),
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
@@ -96,6 +98,7 @@ class LawsTest {
                         GUARD_ROWS,
                         TIMED_HOLDS,
                         ELECTIONS,
+                        PARTITIONS,
                         MANY_LOCKS,
                         RUNS,
                         NAMES,
