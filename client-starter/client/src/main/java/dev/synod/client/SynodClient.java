@@ -13,6 +13,7 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PartitionGroup;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunRequest;
@@ -83,6 +84,9 @@ public interface SynodClient {
 
     /** Since when the leader before the current one may have been dead. */
     Vacancy vacancy(String election);
+
+    /** A group of partitions, once it has another version, or at the end of {@code wait}. */
+    PartitionGroup partitions(String group, String version, Duration wait);
 
     Run claim(String job, Instant firing, ClaimRequest request);
 

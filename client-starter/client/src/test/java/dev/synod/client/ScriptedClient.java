@@ -13,6 +13,7 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PartitionGroup;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
@@ -259,6 +260,11 @@ class ScriptedClient implements SynodClient {
     public Election election(String election, long position, Duration wait) {
         lastElection = Optional.of(next(elections));
         return lastElection.get();
+    }
+
+    @Override
+    public PartitionGroup partitions(String group, String version, Duration wait) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PartitionGroup;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
@@ -51,6 +52,7 @@ import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.PartitionService;
 import dev.synod.service.PublishedEvents;
 import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
@@ -95,6 +97,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final NameService names;
     private final LockService locks;
     private final ElectionService elections;
+    private final PartitionService partitions;
     private final RunService runs;
     private final JobService jobs;
     private final EventService events;
@@ -107,6 +110,7 @@ public final class EmbeddedSynodClient implements SynodClient {
         names = new NameService(node);
         locks = new LockService(node);
         elections = new ElectionService(node);
+        partitions = new PartitionService(node);
         runs = new RunService(node, connection::wall);
         jobs = new JobService(node, new JobClock(connection::wall, text -> CronExpression.parse(text)::next));
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
@@ -309,6 +313,12 @@ public final class EmbeddedSynodClient implements SynodClient {
     public Election election(String election, long position, Duration wait) {
         return poll(wait, context -> elections.election(
                 election, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
+    }
+
+    @Override
+    public PartitionGroup partitions(String group, String version, Duration wait) {
+        return poll(wait, context ->
+                partitions.group(group, Optional.of(version), Optional.of(DurationText.format(wait)), context));
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.synod.spring.boot.SynodAutoConfiguration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,6 +102,7 @@ final class Town implements AutoCloseable {
         private final EmbeddedSynodClient client = cluster.connect();
         private final DatabaseFaults faults = new DatabaseFaults();
         private final List<Long> audited = new CopyOnWriteArrayList<>();
+        private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
         private volatile Consumer<Event> meanwhile = event -> {};
         private volatile boolean losesAnswer;
         private @Nullable ConfigurableApplicationContext context;
@@ -139,6 +141,7 @@ final class Town implements AutoCloseable {
             var proxy = new ProxyFactory(client);
             proxy.setInterfaces(SynodClient.class);
             proxy.addAdvice((MethodInterceptor) request -> {
+                requests.add(request.getMethod().getName());
                 var answer = request.proceed();
                 if (losesAnswer && request.getMethod().getName().equals("publish")) {
                     cutOff();
@@ -180,6 +183,16 @@ final class Town implements AutoCloseable {
                 context.start();
             }
             timers.settle();
+        }
+
+        /** The names of the client's methods that it has called. */
+        List<String> requests() {
+            return requests;
+        }
+
+        /** Stops its context, in any thread. */
+        void stop() {
+            Objects.requireNonNull(context).stop();
         }
 
         void cutOff() {

@@ -31,6 +31,9 @@ public sealed interface StateChange {
     /** The election has another leader, or none. */
     record LeadershipChanged(ElectionName election) implements StateChange {}
 
+    /** A candidate has entered, changed or left an election of this group of partitions, or one has another leader. */
+    record PartitionsChanged(String group) implements StateChange {}
+
     /** A waiting hold of several locks now has them, or has left the queues. */
     record ManySettled(HoldName hold) implements StateChange {}
 

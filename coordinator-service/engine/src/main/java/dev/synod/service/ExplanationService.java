@@ -15,6 +15,8 @@ import dev.synod.service.explanation.JobFacts;
 import dev.synod.service.explanation.JobReasons;
 import dev.synod.service.explanation.LockFacts;
 import dev.synod.service.explanation.LockReasons;
+import dev.synod.service.explanation.PartitionFacts;
+import dev.synod.service.explanation.PartitionReasons;
 import dev.synod.service.explanation.Viewer;
 import dev.synod.service.explanation.WaitFacts;
 import java.time.Duration;
@@ -46,6 +48,14 @@ public final class ExplanationService {
             return LockReasons.explain(
                     facts, left.orElse(Duration.ZERO), node.silentSessions(request), viewer(access));
         });
+    }
+
+    /** Explains who owns the keys of a group of partitions. */
+    public Result<Explanation> partitions(String group, Viewer.ReadAccess access, RequestContext request) {
+        var fields = new RequestValidation();
+        fields.read("group", group, PartitionFacts::checked);
+        return explain(fields, request, state -> PartitionFacts.of(state, group), facts ->
+                PartitionReasons.explain(facts, viewer(access)));
     }
 
     /** Explains who leads an election, and why no other candidate does. */

@@ -67,6 +67,7 @@ final class ReplicaRequests {
 
     private final Map<LockName, Integer> awaitedLocks = new TreeMap<>();
     private final Map<TopicName, Integer> awaitedTopics = new TreeMap<>();
+    private final Map<String, Integer> awaitedGroups = new TreeMap<>();
 
     /** How many wait for a lock or a position. Those for topics and elections wait all the time. */
     private int pressing;
@@ -145,6 +146,7 @@ final class ReplicaRequests {
                 count(awaitedLocks, hold.lock(), more);
             }
             case WatchKey.OfTopic(var topic) -> count(awaitedTopics, topic, more);
+            case WatchKey.OfPartitions(var group) -> count(awaitedGroups, group, more);
             case WatchKey.OfElection election -> {} // a second is soon enough
         }
     }
@@ -190,6 +192,10 @@ final class ReplicaRequests {
 
     boolean awaits(TopicName topic) {
         return awaitedTopics.containsKey(topic);
+    }
+
+    boolean awaitsPartitions(String group) {
+        return awaitedGroups.containsKey(group);
     }
 
     /** Takes what waits into the next call, and adds its entries to the row. */

@@ -14,6 +14,7 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PartitionGroup;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
@@ -210,6 +211,12 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     @Override
+    public PartitionGroup partitions(String group, String version, Duration wait) {
+        var path = "/v1/partitions/{group}?afterVersion={version}&wait={wait}";
+        return json.read(poll(path, wait, group, version), PartitionGroup.class);
+    }
+
+    @Override
     public Vacancy vacancy(String election) {
         return json.read(get("/v1/elections/{election}/vacancy", election), Vacancy.class);
     }
@@ -366,7 +373,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     }
 
     /** @param path has the variables name, after and wait, in this order */
-    private HttpAnswer poll(String path, Duration wait, String name, long after) {
+    private HttpAnswer poll(String path, Duration wait, String name, Object after) {
         Function<Duration, ApiRequest> request =
                 left -> bare(Method.GET, path, left, name, after, DurationText.format(left));
         return endpoints.settle(request.apply(wait), request);

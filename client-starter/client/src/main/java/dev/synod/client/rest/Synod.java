@@ -4,9 +4,13 @@ import dev.synod.client.DaemonExecutor;
 import dev.synod.client.Elections;
 import dev.synod.client.Locks;
 import dev.synod.client.MachineTimers;
+import dev.synod.client.Naming;
+import dev.synod.client.Partitions;
 import dev.synod.client.SessionElections;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
+import dev.synod.client.SessionNames;
+import dev.synod.client.SessionPartitions;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.StartPolicy;
 import dev.synod.client.SynodClient;
@@ -37,12 +41,15 @@ public final class Synod implements AutoCloseable {
     private final SessionKeeper keeper;
     private final Locks locks;
     private final Elections elections;
+    private final Partitions partitions;
 
     private Synod(RestSettings rest, SessionSettings session) {
         client = new RestSynodClient(rest);
         keeper = new SessionKeeper(client, timers, threads, session);
         locks = new SessionLocks(client, keeper, timers, threads);
         elections = new SessionElections(client, keeper, timers, threads, session.process());
+        var names = new SessionNames(client, keeper, Naming.NONE);
+        partitions = new SessionPartitions(client, keeper, timers, threads, names, name -> name);
     }
 
     /**
@@ -82,6 +89,11 @@ public final class Synod implements AutoCloseable {
 
     public Elections elections() {
         return elections;
+    }
+
+    /** Their keys must be valid in a name. Leave each group before {@link #close}, to hand its keys on in order. */
+    public Partitions partitions() {
+        return partitions;
     }
 
     public SynodSession session() {

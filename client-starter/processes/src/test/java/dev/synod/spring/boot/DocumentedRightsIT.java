@@ -18,6 +18,8 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Jobs;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.Partitioned;
+import dev.synod.spring.aop.CurrentLease;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,6 +148,16 @@ class DocumentedRightsIT {
     }
 
     @Test
+    void aProcessOwnsKeysAfterAnother() {
+        for (int process = 0; process < 2; process++) {
+            run(Caller.LEADER, Owning.class, context -> {
+                context.getBean(Owning.class).sync();
+                assertThat(context.getBean(Owning.class).synced()).containsExactlyInAnyOrder("acme", "Müller & Co");
+            });
+        }
+    }
+
+    @Test
     void jobsRunAndAnAbandonedRunIsRepeated() {
         run(Caller.JOBS, Running.class, context -> {
             var runs = context.getBean(Running.class).runs();
@@ -250,6 +262,20 @@ class DocumentedRightsIT {
         @LeaderOnly("shop.reports")
         public Optional<String> report() {
             return Optional.of("led");
+        }
+    }
+
+    static class Owning {
+
+        private final List<String> synced = new CopyOnWriteArrayList<>();
+
+        @Partitioned(name = "shop.tenants", keys = "acme, Müller & Co")
+        public void sync() {
+            synced.add(CurrentLease.partition().key());
+        }
+
+        List<String> synced() {
+            return synced;
         }
     }
 

@@ -80,6 +80,20 @@ class ExamplesTest {
     }
 
     @Test
+    void aTenantIsWorkedOnWhileItsRowExists(SynodControl synod) {
+        jdbc.sql("insert into tenant values ('acme')").update();
+        synod.advance(Duration.ofSeconds(11));
+        assertThat(workLog.count("connected acme")).isOne();
+
+        synod.advance(Duration.ofMinutes(10));
+        assertThat(workLog.count("imported acme")).isOne();
+
+        jdbc.sql("delete from tenant").update();
+        synod.advance(Duration.ofSeconds(11));
+        assertThat(workLog.count("disconnected acme")).isOne();
+    }
+
+    @Test
     void readersShareTheCatalog(@Autowired Locks locks) {
         try (var reader = locks.tryAcquire("catalog", LockOptions.shared(), Duration.ZERO).orElseThrow()) {
             assertThat(reader.isValid()).isTrue();

@@ -13,6 +13,7 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.RunningCalls;
@@ -26,6 +27,8 @@ import dev.synod.spring.leader.LeaderOnlyGuardFactory;
 import dev.synod.spring.lock.ClusterConcurrencyLimitGuardFactory;
 import dev.synod.spring.lock.DistributedLockGuardFactory;
 import dev.synod.spring.lock.LockSource;
+import dev.synod.spring.partition.PartitionRegistry;
+import dev.synod.spring.partition.PartitionedGuardFactory;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -55,6 +58,7 @@ public final class SynodAdvisors {
 
     private final Supplier<TransactionalLocks> locks;
     private final ElectionRegistry registry;
+    private final PartitionRegistry partitions;
     private final RunningCalls running = new RunningCalls();
     private final OncePerClusterGuardFactory jobs;
     private final LeaderJobs leaderJobs;
@@ -63,6 +67,7 @@ public final class SynodAdvisors {
     public SynodAdvisors(Ports ports, AnnotationTexts texts) {
         locks = SingletonSupplier.of(() -> TransactionalLocks.of(ports.locks().get()));
         registry = new ElectionRegistry(ports.elections());
+        partitions = new PartitionRegistry(texts);
         var threads = running.counting(ports.threads()); // they also run what depends on a stage
         jobs = new OncePerClusterGuardFactory(
                 new ScheduledRunGuard.Context(
@@ -74,6 +79,8 @@ public final class SynodAdvisors {
         interceptors = Map.of(
                 LeaderOnly.class,
                 new GuardInterceptor(jobs.behind(leaderJobs)),
+                Partitioned.class,
+                new GuardInterceptor(new PartitionedGuardFactory(partitions)),
                 OncePerCluster.class,
                 new GuardInterceptor(jobs),
                 DistributedLock.class,
@@ -107,6 +114,11 @@ public final class SynodAdvisors {
         return advisor(LeaderOnly.class, ORDER);
     }
 
+    /** In the place of {@code @LeaderOnly}: no method has both. */
+    public DefaultPointcutAdvisor partitioned() {
+        return advisor(Partitioned.class, ORDER);
+    }
+
     public DefaultPointcutAdvisor oncePerCluster() {
         return advisor(OncePerCluster.class, ORDER + 1);
     }
@@ -126,6 +138,10 @@ public final class SynodAdvisors {
 
     public ElectionRegistry elections() {
         return registry;
+    }
+
+    public PartitionRegistry partitions() {
+        return partitions;
     }
 
     /** The locks of annotated calls. Locks taken through them are kept and shared as those of the calls. */
@@ -164,6 +180,7 @@ public final class SynodAdvisors {
     public List<Class<? extends Annotation>> annotations() {
         return List.of(
                 LeaderOnly.class,
+                Partitioned.class,
                 OncePerCluster.class,
                 DistributedLock.class,
                 ClusterConcurrencyLimit.class,

@@ -2,6 +2,7 @@ package dev.synod.spring.aop;
 
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
+import dev.synod.client.Partition;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.transaction.LockUse;
 import java.util.Deque;
@@ -87,6 +88,20 @@ public final class CurrentLease {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * The key for which a {@code @Partitioned} method runs, also if the thread has taken a lock since.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public static Partition partition() {
+        for (var scope = CURRENT.get(); scope != null; scope = scope.outer()) {
+            if (scope.lease() instanceof Partition partition) {
+                return partition;
+            }
+        }
+        throw missing("partition", "@Partitioned");
     }
 
     private static IllegalStateException missing(String lease, String annotations) {

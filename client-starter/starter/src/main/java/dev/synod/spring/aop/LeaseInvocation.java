@@ -42,6 +42,11 @@ public record LeaseInvocation(
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseInvocation.class);
 
+    /** The same rules for calls that get their lease from another source. */
+    public LeaseInvocation from(LeaseSource other) {
+        return new LeaseInvocation(method, other, end, otherwise, fallback, whenLost, leaseParameter, isOuter);
+    }
+
     @Override
     public @Nullable Object call(MethodInvocation invocation) throws Throwable {
         var before = OuterLeases.take();

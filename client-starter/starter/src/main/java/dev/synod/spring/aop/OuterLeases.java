@@ -3,6 +3,7 @@ package dev.synod.spring.aop;
 import dev.synod.client.HeldLock;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
+import dev.synod.client.Partition;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.ClusterConcurrencyLimit;
 import dev.synod.spring.DistributedLock;
@@ -32,6 +33,7 @@ public final class OuterLeases {
     private static final Map<Class<? extends Lease>, List<Class<? extends Annotation>>> INSIDE = Map.of(
             Leadership.class, List.of(OncePerCluster.class, DistributedLock.class, ClusterConcurrencyLimit.class),
             ClaimedRun.class, List.of(DistributedLock.class, ClusterConcurrencyLimit.class),
+            Partition.class, List.of(DistributedLock.class, ClusterConcurrencyLimit.class),
             HeldLock.class, List.of(ClusterConcurrencyLimit.class));
 
     private final List<Lease> leases;

@@ -36,6 +36,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -92,6 +93,18 @@ public final class SynodAutoConfiguration {
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static DefaultPointcutAdvisor synodLeaderOnlyAdvisor(SynodAdvisors advice) {
             return advice.leaderOnly();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static DefaultPointcutAdvisor synodPartitionedAdvisor(SynodAdvisors advice) {
+            return advice.partitioned();
+        }
+
+        @Bean
+        PartitionLifecycle synodPartitionLifecycle(
+                SynodAdvisors advice, SynodProperties settings, ConfigurableApplicationContext context) {
+            return new PartitionLifecycle(advice.partitions(), settings, context);
         }
 
         @Bean

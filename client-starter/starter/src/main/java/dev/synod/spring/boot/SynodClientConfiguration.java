@@ -5,12 +5,14 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.MachineTimers;
+import dev.synod.client.Partitions;
 import dev.synod.client.Runs;
 import dev.synod.client.SessionElections;
 import dev.synod.client.SessionEvents;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionNames;
+import dev.synod.client.SessionPartitions;
 import dev.synod.client.SessionRuns;
 import dev.synod.client.SessionSettings;
 import dev.synod.client.SynodClient;
@@ -23,6 +25,7 @@ import dev.synod.client.rest.TraceHeader;
 import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.boot.SynodProperties.Mode;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.LockUse;
@@ -46,6 +49,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.util.RawValue;
@@ -226,6 +230,15 @@ class SynodClientConfiguration {
         var value = HostProcessName.of(context.getBean(SynodProperties.class), context.getEnvironment());
         var names = context.getBean(SessionNames.class);
         return new SessionElections(client, keeper, context.getBean(Timers.class), threads.executor(), value, names);
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    @ConditionalOnBean(SessionKeeper.class)
+    Partitions synodPartitions(
+            SynodClient client, SessionKeeper keeper, Timers timers, ClientExecutors threads, SessionNames names) {
+        return new SessionPartitions(client, keeper, timers, threads.executor(), names, KeyNames::of);
     }
 
     @Bean

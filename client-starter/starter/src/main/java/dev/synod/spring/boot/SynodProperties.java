@@ -34,7 +34,7 @@ import org.springframework.core.env.Environment;
  *     holds no valid token, the last one is used.
  * @param sslBundle Name of the SSL bundle for https: the certificates to trust and, optionally, this application's own.
  * @param leaderWait How long leader-only methods that are called while the application starts wait until the cluster
- *     has said who leads. After that time they are skipped.
+ *     has said who leads. After that time they are skipped. Partitioned methods wait as long for their keys.
  * @param drainTimeout How long a shutdown waits for running calls: first for leader-only methods, then for calls under
  *     locks and for scheduled runs. Calls that take longer keep their locks and leads until they or the JVM end.
  * @param namespace Prefix for the names of this application's jobs, elections and ShedLock locks. Set or change it only

@@ -10,6 +10,7 @@ import dev.synod.spring.aop.FrameworkCalls;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.job.LeaderJobs;
+import dev.synod.spring.partition.PartitionedGuardFactory;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -110,6 +111,7 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
                     var methods = BeanMethods.select(type, this::annotationsOf);
                     if (!methods.isEmpty()) {
                         methods.keySet().forEach(AnnotationValidator::requireOverridable);
+                        methods.keySet().forEach(PartitionedGuardFactory::requireCallable);
                         SelfInvocationCheck.requireNone(type, methods);
                     }
                     return methods;

@@ -46,6 +46,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -415,6 +416,11 @@ public final class CoordinationState {
 
     public ElectionView election(ElectionName name) {
         return elections.seen(name);
+    }
+
+    /** The names of the groups of partitions whose elections have candidates. */
+    public NavigableSet<String> partitionGroups(String prefix) {
+        return elections.partitionGroups(prefix);
     }
 
     /** Lists the elections with candidates, by name. If they have many, there can be fewer than {@code limit}. */

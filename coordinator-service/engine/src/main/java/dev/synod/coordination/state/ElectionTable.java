@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.api.PartitionNames;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command.EnterElection;
 import dev.synod.coordination.Command.Owner;
@@ -19,8 +20,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -72,10 +75,10 @@ final class ElectionTable {
         } else {
             before.filter(CandidateEntry::ownsSession).ifPresent(candidate -> transition.concern(candidate.session()));
         }
-        return before.isPresent() ? again(asked, before.get()) : create(asked, key, transition);
+        return before.isPresent() ? again(asked, before.get(), transition) : create(asked, key, transition);
     }
 
-    private Supplier<Outcome> again(EnterElection asked, CandidateEntry before) {
+    private Supplier<Outcome> again(EnterElection asked, CandidateEntry before, Transition transition) {
         Optional<String> difference = RequestConflicts.of(asked, before);
         if (difference.isPresent()) {
             return () -> new Outcome.Conflict(difference.get());
@@ -87,6 +90,7 @@ final class ElectionTable {
         }
         sessions.meter().grow(more);
         existing(asked.election()).put(before.with(asked.value(), asked.priority()));
+        tellOfGroup(asked.election(), transition);
         return () -> seen(before.key());
     }
 
@@ -152,6 +156,11 @@ final class ElectionTable {
         });
     }
 
+    private static void tellOfGroup(ElectionName election, Transition transition) {
+        PartitionNames.groupOf(election.text())
+                .ifPresent(group -> transition.tell(new StateChange.PartitionsChanged(group)));
+    }
+
     private void leave(ElectionEntry election, CausalContext context) {
         election.leave(sessions.meter().replace(election.left(), context));
     }
@@ -195,6 +204,7 @@ final class ElectionTable {
             revoke(election, transition);
             election.lead(Optional.of(asked.to()), transition.position());
             tellOfLeader(election, transition);
+            tellOfGroup(election.name(), transition);
         }
         return () -> new Outcome.Transferred(election.seen());
     }
@@ -220,6 +230,7 @@ final class ElectionTable {
     /** Chooses a leader for every changed election that has none, and removes elections without candidates. */
     void settle(Transition transition) {
         for (ElectionEntry election : transition.elections()) {
+            tellOfGroup(election.name(), transition);
             if (!election.isLed()) {
                 election.succeed(transition.position());
                 tellOfLeader(election, transition);
@@ -274,6 +285,16 @@ final class ElectionTable {
 
     List<ElectionEntry> page(Pages.Range range) {
         return Pages.page(elections, range, ElectionEntry::size);
+    }
+
+    NavigableSet<String> partitionGroups(String prefix) {
+        var groups = new TreeSet<String>();
+        elections.tailMap(prefix).keySet().stream()
+                .takeWhile(name -> name.startsWith(prefix))
+                .flatMap(name -> PartitionNames.groupOf(name).stream())
+                .filter(group -> group.startsWith(prefix))
+                .forEach(groups::add);
+        return groups;
     }
 
     Iterable<ElectionEntry> all() {

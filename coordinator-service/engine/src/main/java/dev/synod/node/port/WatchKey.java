@@ -15,6 +15,9 @@ public sealed interface WatchKey extends Comparable<WatchKey> {
 
     record OfElection(ElectionName election) implements WatchKey {}
 
+    /** All elections of a group of partitions. */
+    record OfPartitions(String group) implements WatchKey {}
+
     record OfTopic(TopicName topic) implements WatchKey {}
 
     @Override
@@ -25,6 +28,7 @@ public sealed interface WatchKey extends Comparable<WatchKey> {
                     : one.lock().compareTo(same.lock());
             case OfMultiHold one when other instanceof OfMultiHold same -> one.hold().compareTo(same.hold());
             case OfElection one when other instanceof OfElection same -> one.election().compareTo(same.election());
+            case OfPartitions one when other instanceof OfPartitions same -> one.group().compareTo(same.group());
             case OfTopic one when other instanceof OfTopic same -> one.topic().compareTo(same.topic());
             default -> getClass().getName().compareTo(other.getClass().getName());
         };

@@ -122,6 +122,7 @@ public final class Expirations {
                     now);
             case StateChange.ManySettled settled -> running.remove(new Expiring.OfManyWait(settled.hold()));
             case StateChange.LeadershipChanged leadership -> {} // leadership ends with its session
+            case StateChange.PartitionsChanged partitions -> {} // and so does the ownership of a key
             case StateChange.TopicGrew grown -> {} // topics limit the number of events, not their age
         }
     }

@@ -66,6 +66,7 @@ final class WatchList {
             case StateChange.HoldSettled settled -> changed.add(new WatchKey.OfHold(settled.lock(), settled.hold()));
             case StateChange.LeadershipChanged leadership ->
                     changed.add(new WatchKey.OfElection(leadership.election()));
+            case StateChange.PartitionsChanged(var group) -> changed.add(new WatchKey.OfPartitions(group));
             case StateChange.TopicGrew grown -> changed.add(new WatchKey.OfTopic(grown.topic()));
             case StateChange.SessionBegan began -> {} // no request watches these
             case StateChange.SessionOver over -> {} // its holds and candidacies have their own changes

@@ -106,6 +106,7 @@ class RunningTest {
                 case StateChange.ManyWaits waits -> told.put(waits.hold(), waits);
                 case StateChange.ManySettled(var hold) -> told.remove(hold);
                 case StateChange.LeadershipChanged leadership -> {} // ends by no time of its own
+                case StateChange.PartitionsChanged partitions -> {}
                 case StateChange.TopicGrew grown -> {} // nor does this
             }
         }

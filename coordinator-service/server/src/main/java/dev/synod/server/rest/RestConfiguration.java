@@ -31,6 +31,7 @@ import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
+import dev.synod.service.PartitionService;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RunService;
 import dev.synod.service.SessionService;
@@ -68,10 +69,12 @@ import tools.jackson.databind.type.LogicalType;
     SessionService.class,
     NameService.class,
     ElectionService.class,
+    PartitionService.class,
     SessionController.class,
     HoldController.class,
     LockController.class,
     ElectionController.class,
+    PartitionController.class,
     MultiHoldController.class,
     RunController.class,
     JobController.class,

@@ -11,6 +11,7 @@ const PAGES = {
   '': {title: 'Overview', module: './overview.js'},
   locks: {title: 'Locks', module: './locks.js'},
   elections: {title: 'Elections', module: './elections.js'},
+  partitions: {title: 'Partitions', module: './partitions.js'},
   sessions: {title: 'Sessions', module: './sessions.js'},
   jobs: {title: 'Jobs', module: './jobs.js'},
   topics: {title: 'Topics', module: './topics.js'},

@@ -32,6 +32,7 @@ class GeneratedDocumentsTest {
     private static final String CLIENT = "client-starter/client/src/main/java/";
     private static final List<String> ANNOTATIONS = List.of(
             "LeaderOnly",
+            "Partitioned",
             "DistributedLock",
             "ClusterConcurrencyLimit",
             "OncePerCluster",

@@ -20,6 +20,8 @@ import dev.synod.api.LockPage;
 import dev.synod.api.LongestWaits;
 import dev.synod.api.Members;
 import dev.synod.api.MultiHold;
+import dev.synod.api.PartitionGroup;
+import dev.synod.api.PartitionGroupPage;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemType;
 import dev.synod.api.RepeatableRuns;
@@ -94,6 +96,8 @@ class OpenApiTest {
                     Candidate.class,
                     Election.class,
                     ElectionPage.class,
+                    PartitionGroup.class,
+                    PartitionGroupPage.class,
                     Cluster.class,
                     Members.class,
                     FinishedUpgrade.class,

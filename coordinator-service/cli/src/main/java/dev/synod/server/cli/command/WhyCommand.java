@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "why",
         description = {
-            "Explains why a lock is not free, who leads an election and why, or why a job did not run or ran twice, "
-                    + "and what you can do."
+            "Explains why a lock is not free, who leads an election and why, why a job did not run or ran twice, "
+                    + "or who owns the keys of a group of partitions, and what you can do."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:explained", "69:no instance answered", "77:the instance refused; the message says why"},
@@ -28,18 +28,19 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  synod why lock ledger",
             "  synod why election reports",
+            "  synod why partition tenants",
             "  synod why job billing.invoices --firing 2026-12-24T03:00:00Z"
         })
 public final class WhyCommand extends PrintingCommand {
 
-    private static final List<String> KINDS = List.of("lock", "election", "job");
+    private static final List<String> KINDS = List.of("lock", "election", "job", "partition");
     private static final Duration WITHIN = Duration.ofSeconds(10);
 
     @Parameters(
             index = "0",
             paramLabel = "KIND",
             completionCandidates = Kinds.class,
-            description = "lock, election or job")
+            description = "lock, election, job or partition")
     private String kind = "";
 
     @Parameters(index = "1", paramLabel = "NAME", description = "its name")
@@ -54,7 +55,8 @@ public final class WhyCommand extends PrintingCommand {
     @Override
     public Integer call() throws IOException {
         if (!KINDS.contains(kind)) {
-            throw new ParameterException(spec().commandLine(), "KIND must be lock, election or job, not " + kind);
+            throw new ParameterException(
+                    spec().commandLine(), "KIND must be lock, election, job or partition, not " + kind);
         }
         print(explanation(instance()), Explanation.class, why -> page(why, terminal()) + elsewhere(why));
         return 0;

@@ -4,6 +4,7 @@ import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
+import dev.synod.api.PartitionGroup;
 import dev.synod.service.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ public final class AnswerSize {
             case Lock lock -> HOLD * (lock.holders().size() + lock.waiting().size());
             case ElectionPage page -> page.elections().stream().mapToLong(AnswerSize::ofBody).sum();
             case LockPage page -> page.locks().stream().mapToLong(AnswerSize::ofBody).sum();
+            case PartitionGroup group ->
+                HOLD * group.instances().stream().mapToLong(instance -> instance.claims().size()).sum();
             case null, default -> 0;
         };
     }

@@ -53,6 +53,11 @@ public enum ApiParameter {
             "afterPosition",
             "1042",
             "Waits only for a change after this position: `position` of the previous answer."),
+    AFTER_VERSION(
+            Place.QUERY,
+            "afterVersion",
+            "5c1e90af",
+            "Waits only while the group has this version: `version` of the previous answer."),
     WAIT(
             Place.QUERY,
             "wait",

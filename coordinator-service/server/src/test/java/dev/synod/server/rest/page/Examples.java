@@ -27,6 +27,8 @@ import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
+import dev.synod.api.PartitionGroup;
+import dev.synod.api.PartitionGroupPage;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemList;
@@ -233,6 +235,11 @@ final class Examples {
             Map.entry(Candidate.class, LEADER),
             Map.entry(Election.class, ELECTION),
             Map.entry(ElectionPage.class, new ElectionPage(List.of(ELECTION), Optional.empty())),
+            Map.entry(PartitionGroup.class, partitionGroup()),
+            Map.entry(
+                    PartitionGroupPage.class,
+                    new PartitionGroupPage(
+                            List.of(PartitionGroupPage.GroupSummary.of(partitionGroup())), Optional.empty())),
             Map.entry(Event.class, EVENT),
             Map.entry(EventPage.class, new EventPage(List.of(EVENT), 812)),
             Map.entry(CursorList.class, new CursorList(List.of(CURSOR))),
@@ -319,6 +326,13 @@ final class Examples {
                     UNKNOWN_OUTCOME,
                     NOT_CAUGHT_UP -> Map.of();
         };
+    }
+
+    private static PartitionGroup partitionGroup() {
+        var offer = new PartitionGroup.KeyOffer(1, "9f86d081884c7d65");
+        var claim = new PartitionGroup.KeyClaim("acme", "3b1f07c2-1", Optional.of(1077L), Optional.empty());
+        var instance = new PartitionGroup.Participant("billing-0@1042", Optional.of(offer), List.of(claim));
+        return new PartitionGroup("tenants", "5c1e90af", List.of(instance));
     }
 
     private static BatchRequest batchRequest() {

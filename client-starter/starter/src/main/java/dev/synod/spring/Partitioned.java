@@ -1,0 +1,61 @@
+package dev.synod.spring;
+
+import dev.synod.client.PartitionListener;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.aot.hint.annotation.Reflective;
+import org.springframework.core.annotation.AliasFor;
+
+/**
+ * Spreads a set of keys evenly over the instances, and runs a method once for each key that this instance owns.
+ *
+ * <pre>{@code
+ * @Partitioned(name = "tenants", keys = {"acme", "globex"}) @Scheduled(fixedDelay = 1_000)
+ * public void sync() { sync(CurrentLease.partition().key()); }
+ * }</pre>
+ *
+ * <p>The method has no parameters and returns nothing. Each call runs it for one key after the other, in the caller's
+ * thread, each with its own transaction and fencing token. If it fails for a key, the other keys still get their turn,
+ * and the call throws at the end. A key moves to another instance only when its running call has ended.
+ *
+ * <p>A bean that is a {@link PartitionListener} hears which keys come and go, if it has this annotation on its class or
+ * on a method. All annotations with one name share the keys and their owners, and one of them must give the keys.
+ *
+ * <p>An instance takes keys from the moment the application is ready. The first call waits until it has its share, at
+ * most {@code synod.client.leader-wait}. A key that has no owner at the time of a call is left out.
+ *
+ * <p>It does not protect what the method writes. An instance that pauses during the call may wake up when another one
+ * owns the key. {@link Fenced} rejects its late writes.
+ */
+@Documented
+@Reflective(MethodHints.class)
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.TYPE})
+public @interface Partitioned {
+
+    /** The same as {@link #name}. */
+    @AliasFor("name")
+    String value() default "";
+
+    /** Name of the group of keys. May contain placeholders and SpEL over beans, which are resolved at start-up. */
+    @AliasFor("value")
+    String name() default "";
+
+    /** Fixed keys. Each entry may contain placeholders, and several keys with commas between them. */
+    String[] keys() default {};
+
+    /** Fixed keys that are numbers: 16 gives the keys {@code 0} to {@code 15}. */
+    int count() default 0;
+
+    /** The type of a bean that knows the keys. They may change while the application runs. */
+    Class<? extends PartitionKeys> keysFrom() default PartitionKeys.class;
+
+    /** How often the bean of {@link #keysFrom} is asked. It is also asked when another instance finds other keys. */
+    String refreshEvery() default "10s";
+
+    /** What happens to a running call if this instance loses its key. Default: the call continues. */
+    WhenLost whenLost() default WhenLost.FENCE_ONLY;
+}

@@ -1,0 +1,80 @@
+package dev.synod.server.rest;
+
+import dev.synod.api.Explanation;
+import dev.synod.api.PartitionGroup;
+import dev.synod.api.PartitionGroupPage;
+import dev.synod.api.PartitionNames;
+import dev.synod.server.rest.http.AcceptsListingParameters;
+import dev.synod.server.rest.http.AcceptsParameters;
+import dev.synod.server.rest.http.ApiOperation;
+import dev.synod.server.rest.http.ApiParameter;
+import dev.synod.server.rest.http.LargeRead;
+import dev.synod.server.rest.http.MediaTypes;
+import dev.synod.server.rest.http.RequestContexts;
+import dev.synod.server.rest.http.RestRequest;
+import dev.synod.server.security.Authorization;
+import dev.synod.server.security.Operation;
+import dev.synod.server.security.RequiresRight;
+import dev.synod.service.ExplanationService;
+import dev.synod.service.PartitionService;
+import dev.synod.service.Result;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** The endpoints that show who owns the keys of a group of partitions. They need the right to read its elections. */
+@Controller
+@RequestMapping(path = "/v1/partitions", produces = MediaTypes.JSON)
+class PartitionController {
+
+    private final PartitionService partitions;
+    private final ExplanationService explanations;
+    private final RequestContexts contexts;
+
+    PartitionController(PartitionService partitions, ExplanationService explanations, RequestContexts contexts) {
+        this.partitions = partitions;
+        this.explanations = explanations;
+        this.contexts = contexts;
+    }
+
+    @GetMapping
+    @AcceptsListingParameters
+    @RequiresRight(value = Operation.READ_ELECTIONS, to = RequiresRight.Scope.WHOLE_PREFIX)
+    @ApiOperation(
+            description = "Lists the groups of partitions that have members or owned keys, by name.",
+            body = PartitionGroupPage.class)
+    Result<PartitionGroupPage> list(RestRequest request) {
+        return partitions.groups(RequestContexts.page(request), contexts.of(request));
+    }
+
+    @GetMapping("/{group}")
+    @AcceptsParameters({ApiParameter.AFTER_VERSION, ApiParameter.WAIT, ApiParameter.CONSISTENCY})
+    @RequiresRight(value = Operation.READ_ELECTIONS, to = RequiresRight.Scope.NAMES_IN_STATE)
+    @ApiOperation(
+            description = "Shows who owns each key of a group, and who waits for it. With `wait`: after the next "
+                    + "change, or unchanged if none came in time.",
+            body = PartitionGroup.class)
+    Result<PartitionGroup> show(@PathVariable String group, RestRequest request) {
+        requireRight(group, request);
+        return partitions.group(
+                group, ApiParameter.AFTER_VERSION.in(request), ApiParameter.WAIT.in(request), contexts.of(request));
+    }
+
+    @GetMapping("/{group}/explanation")
+    @LargeRead
+    @AcceptsParameters(ApiParameter.LOCAL_CONSISTENCY)
+    @RequiresRight(value = Operation.READ_ELECTIONS, to = RequiresRight.Scope.NAMES_IN_STATE)
+    @ApiOperation(
+            description = "Explains who owns the keys of a group, which are moving, and why some have no owner.",
+            body = Explanation.class,
+            requires = ApiOperation.Requirement.NOTHING)
+    Result<Explanation> explain(@PathVariable String group, RestRequest request) {
+        requireRight(group, request);
+        return explanations.partitions(group, request.caller()::mayRead, contexts.of(request));
+    }
+
+    private static void requireRight(String group, RestRequest request) {
+        Authorization.requireAll(request.caller(), Operation.READ_ELECTIONS, PartitionNames.ofMembers(group));
+    }
+}
