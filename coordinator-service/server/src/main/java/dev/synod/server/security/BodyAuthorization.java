@@ -11,6 +11,7 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.SessionInRequest;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UpgradeRequest;
@@ -64,6 +65,7 @@ public final class BodyAuthorization {
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));
             case OutcomeRequest _, EmptyRequest _, CursorRequest _, CompareStampsRequest _, TransferLeadRequest _ -> {}
+            case StartRunRequest _ -> {}
             case PauseRequest _, AddMemberRequest _, TransferPresidencyRequest _, FoundRequest _, UpgradeRequest _ -> {}
             default -> throw new IllegalStateException("unknown type of request body: " + body.getClass());
         }
