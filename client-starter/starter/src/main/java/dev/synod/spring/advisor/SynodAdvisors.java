@@ -15,6 +15,7 @@ import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.RunningCalls;
 import dev.synod.spring.event.CausalEventGuardFactory;
@@ -40,7 +41,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -201,7 +201,7 @@ public final class SynodAdvisors {
         if (interceptor == null) {
             throw new IllegalStateException("no interceptor for " + annotation);
         }
-        var advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, annotation, true), interceptor);
+        var advisor = new DefaultPointcutAdvisor(BeanMethods.with(annotation), interceptor);
         advisor.setOrder(order);
         return advisor;
     }

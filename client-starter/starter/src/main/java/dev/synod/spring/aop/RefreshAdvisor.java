@@ -10,7 +10,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.ComposablePointcut;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcher;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Refreshes what a caller has read before the lock of a method. For a fenced method, the fence's advice does it. */
@@ -20,7 +19,7 @@ public final class RefreshAdvisor {
 
     /** At the same order as the transaction's advisor: define it after that one, so that it is inside. */
     public static DefaultPointcutAdvisor create() {
-        var methods = new ComposablePointcut(new AnnotationMatchingPointcut(null, DistributedLock.class, true))
+        var methods = new ComposablePointcut(BeanMethods.with(DistributedLock.class))
                 .intersection(new StaticMethodMatcher() {
                     @Override
                     public boolean matches(Method called, Class<?> target) {

@@ -2,6 +2,7 @@ package dev.synod.spring.boot;
 
 import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.fence.FenceFilter;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceGuards;
@@ -13,7 +14,6 @@ import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.aopalliance.aop.Advice;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -82,7 +82,7 @@ public final class SynodFenceAutoConfiguration {
     }
 
     private static DefaultPointcutAdvisor advisor(Advice advice, int order) {
-        var advisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, Fenced.class, true), advice);
+        var advisor = new DefaultPointcutAdvisor(BeanMethods.with(Fenced.class), advice);
         advisor.setOrder(order);
         return advisor;
     }
