@@ -28,6 +28,8 @@ import picocli.CommandLine.Parameters;
             "  database     the same transaction in the mode database",
             "  events       events of a transaction beside an outbox and Spring Modulith",
             "  peers        the REST API beside etcd and ZooKeeper",
+            "  features     each feature through each interface, in each deployment, and",
+            "               with ten times the usual size",
             "  unprotected  one key without a lock; it must fail with lost updates",
             ""
         },
@@ -37,7 +39,7 @@ public final class Benchmark implements Callable<Integer> {
     private static final String START = "start";
     private static final int USAGE = 64;
 
-    private enum Comparison { APPLICATION, DATABASE, EVENTS, PEERS, UNPROTECTED }
+    private enum Comparison { APPLICATION, DATABASE, EVENTS, PEERS, FEATURES, UNPROTECTED }
 
     @Parameters(paramLabel = "COMPARISON", showDefaultValue = CommandLine.Help.Visibility.NEVER)
     private Comparison comparison = Comparison.APPLICATION;
@@ -103,6 +105,7 @@ public final class Benchmark implements Callable<Integer> {
             case DATABASE -> comparisons.database();
             case EVENTS -> comparisons.events();
             case PEERS -> comparisons.peers();
+            case FEATURES -> comparisons.features();
             case UNPROTECTED -> comparisons.unprotected();
         };
     }

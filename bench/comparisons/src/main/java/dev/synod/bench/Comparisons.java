@@ -30,6 +30,7 @@ final class Comparisons {
     private final ClientCalls client;
     private final RestCalls rest;
     private final PeerCalls peers;
+    private final List<Row> features;
 
     Comparisons(Servers servers) {
         var applications = new Applications(servers);
@@ -38,6 +39,7 @@ final class Comparisons {
         client = new ClientCalls(applications, CLUSTER);
         rest = new RestCalls(servers, CLUSTER);
         peers = new PeerCalls(servers);
+        features = Features.rows(servers, applications);
     }
 
     List<Row> application() {
@@ -87,6 +89,10 @@ final class Comparisons {
         }
         rows.add(Row.of("reads", MANY, rest.reads(), both(peers.etcdReads(), peers.zooKeeperReads())));
         return rows;
+    }
+
+    List<Row> features() {
+        return features;
     }
 
     /** Must fail: it shows that the check finds lost updates. */

@@ -48,7 +48,7 @@ final class Tables {
         for (var row : rows) {
             var best = Collections.max(row.others(), Comparator.comparingDouble(other -> rate(results, other)));
             line(row.id(), row.subject().name(), rateAndTail(results, row.subject()), best.contender().name(),
-                    rateAndTail(results, best), exact(rate(results, row.subject()) / rate(results, best)));
+                    rateAndTail(results, best), ratio(rate(results, row.subject()) / rate(results, best)));
         }
     }
 
@@ -80,6 +80,11 @@ final class Tables {
 
     static String whole(double value) {
         return String.format(Locale.ROOT, "%,.0f", value);
+    }
+
+    /** A command that starts a JVM has less than a hundredth of the rate of a request. */
+    private static String ratio(double value) {
+        return value < 0.1 ? String.format(Locale.ROOT, "%.2g", value) : exact(value);
     }
 
     private static String exact(double value) {

@@ -10,8 +10,6 @@ final class Counters {
 
     private final AtomicLongArray counts = new AtomicLongArray(Traffic.LAST_KEY + 1);
 
-    private Counters() {}
-
     /** Acquires the lock of a key, and returns what releases it. */
     interface Acquisition {
         AutoCloseable acquire(int thread, int key) throws Exception;
@@ -27,7 +25,7 @@ final class Counters {
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // a correct lock does not depend on it
-    private void add(int key) {
+    void add(int key) {
         long count = counts.get(key);
         if (key == 0) {
             Thread.yield(); // the key that threads share: a second holder gets time to come in between
@@ -35,7 +33,7 @@ final class Counters {
         counts.set(key, count + 1);
     }
 
-    private long total() {
+    long total() {
         return IntStream.range(0, counts.length()).mapToLong(counts::get).sum();
     }
 }

@@ -1,0 +1,59 @@
+package dev.synod.bench.work;
+
+import dev.synod.bench.load.Contender;
+import dev.synod.bench.load.Work;
+import dev.synod.spring.CausalEvent;
+import dev.synod.spring.ClusterConcurrencyLimit;
+import dev.synod.spring.DistributedLock;
+import java.util.function.Function;
+
+/** Calls of annotated methods, without a transaction. */
+public final class AnnotatedCalls {
+
+    private final Applications applications;
+    private final Deployment deployment;
+
+    static class Methods {
+
+        @DistributedLock(name = "counter:#{#key}", waitAtMost = "20s")
+        public void locked(Counters counters, int key) {
+            counters.add(key);
+        }
+
+        @ClusterConcurrencyLimit(name = "permits", limit = 64, waitAtMost = "20s")
+        public void limited() {
+            // Only the permit is measured.
+        }
+
+        @CausalEvent(topic = "written", type = "written")
+        public String published(String text) {
+            return text;
+        }
+    }
+
+    public AnnotatedCalls(Applications applications, Deployment deployment) {
+        this.applications = applications;
+        this.deployment = deployment;
+    }
+
+    public Contender locks() {
+        return contender("lock", methods -> {
+            var counters = new Counters();
+            return Work.updating(counters::total, (thread, key) -> methods.locked(counters, key));
+        });
+    }
+
+    public Contender permits() {
+        return contender("permit", methods -> Work.of((thread, key) -> methods.limited()));
+    }
+
+    public Contender writes(int bytes) {
+        var text = "x".repeat(bytes);
+        return contender("event of " + bytes + " bytes", methods -> Work.of((thread, key) -> methods.published(text)));
+    }
+
+    private Contender contender(String feature, Function<Methods, Work> work) {
+        return new Contender(Contender.SYNOD, deployment.of("annotation, " + feature),
+                () -> work.apply(applications.withSynod(Methods.class, deployment).getBean(Methods.class)));
+    }
+}
