@@ -33,6 +33,7 @@ class DashboardWithCallersTest {
         var file = CallersUnderTest.file(
                 bearer("operator", OPERATOR, "*:*:*"),
                 bearer("locks", "locks-secret", "locks:*:*"),
+                bearer("jobs", "jobs-secret", "jobs:read:nightly"),
                 bearer("team", "team-secret", "cluster:read:*,locks:read:team.*"));
         registry.add("synod.security.callers", file::toString);
     }
@@ -133,6 +134,21 @@ class DashboardWithCallersTest {
         confirm(page, "it hangs");
 
         assertThat(page.locator(".events")).containsText(session + " was ended by operator: it hangs");
+    }
+
+    @Test
+    void aReaderOfJobsCannotRunOne() {
+        http.send(with(OPERATOR, json(http.to("/v1/jobs/nightly/runs/2026-01-01T00:00:00Z"), "PUT", """
+                {"open":{"process":"billing","ttl":"5m","key":"the-key-of-billing"}}"""))).is(200);
+        var page = browser.open("#/jobs/nightly", Look.LIGHT);
+        signIn(page, "jobs-secret");
+
+        press(page, "Run now");
+        page.keyboard().type("why not");
+        page.keyboard().press("Enter");
+
+        assertThat(page.locator("dialog [role=alert]")).containsText("jobs:run");
+        assertThat(http.send(with(OPERATOR, http.to("/v1/jobs/nightly").GET())).number("waiting")).isZero();
     }
 
     @Test

@@ -51,7 +51,7 @@ class OutageInBrowserTest {
 
     private void startServer() throws IOException {
         var classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.endsWith("test-classes") && !entry.endsWith("-tests.jar"))
+                .filter(entry -> !entry.matches(".*(test-classes|-tests.jar|/starter/target/.*)"))
                 .collect(Collectors.joining(File.pathSeparator));
         var server = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -42,7 +42,7 @@ const SENTENCES = {
   'member.added': ['muted', (data) => [`Node ${data.id} is a member: ${data.role}`]],
   'member.removed': ['warning', (data) => [`Node ${data.id} is no longer a member`]],
   'president.changed': ['warning', (data) => [`Node ${data.president} is now president`]],
-  'change.asked': ['muted', (data) => [`An operator asked: ${data.change} node ${data.id}`]],
+  'change.asked': ['muted', (data) => [`"${data.change}${data.id ? ` node ${data.id}` : ''}" was asked for`]],
 };
 
 /** The words for what a process usually does itself, if somebody else did it. "by" and the name follow. */

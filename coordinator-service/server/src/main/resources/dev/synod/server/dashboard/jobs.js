@@ -2,13 +2,14 @@
 
 import {operation} from './caller.js';
 import {element} from './dom.js';
-import {link, number, since} from './format.js';
+import {at, link, number, plural, since} from './format.js';
+import {bars} from './job-bars.js';
+import {outcome, runNow, runTable, took} from './job-runs.js';
 import {showList} from './list.js';
+import {refresh} from './live.js';
 import {facts, showThing} from './thing.js';
-import {moment} from './time.js';
 
-const TONES = {claimed: 'good', succeeded: '', skipped: 'muted', failed: 'bad', abandoned: 'bad'};
-const WORDS = {claimed: 'runs now', abandoned: 'its process ended'};
+const FIRINGS = 20;
 
 export function show(main, route, api) {
   return route.name ? one(main, route, api) : all(main, route, api);
@@ -17,58 +18,92 @@ export function show(main, route, api) {
 function all(main, route, api) {
   return showList(main, route, api, {
     title: 'Jobs',
-    about: 'Scheduled jobs that run once in the whole cluster.',
+    about: 'Scheduled jobs that run once in the whole cluster, each with its newest run.',
     field: 'jobs',
     topic: 'synod.runs',
     orders: {run: 'newest run first'},
     name: (job) => job.job,
-    nothing: 'No job has run yet.',
+    nothing: 'No instance has had a job yet.',
     columns: [
       {title: 'Job', cell: (job) => link('job', job.job)},
-      {title: 'Newest run', cell: (job) => (job.newest ? [since(job.newest.claimedAt), ' ago'] : '')},
-      {title: 'Result', cell: (job) => (job.newest ? outcome(job.newest) : '')},
-      {title: 'By', cell: (job) => (job.newest ? link('session', job.newest.session, job.newest.runner) : '')},
-      {title: 'Paused', cell: (job) => (job.paused
-        ? element('span', {class: 'warning'}, job.paused.reason) : '')},
+      {title: 'Began', cell: ({newest}) => newest && at(newest.claimedAt)},
+      {title: 'Took', number: true, cell: ({newest}) => newest && took(newest)},
+      {title: 'Outcome', cell: ({newest}) => newest && outcome(newest)},
+      {title: 'By', cell: ({newest}) => newest && link('session', newest.session, newest.runner)},
+      {title: 'Next firing', cell: (job) => job.nextFiring && at(job.nextFiring)},
+      {title: 'Note', cell: (job) => notes(job).map((note, i) => [i > 0 && '; ', note])},
     ],
   });
 }
 
-function outcome(run) {
-  return element('span', {class: TONES[run.state]}, WORDS[run.state] ?? run.state);
+function notes(job) {
+  return [
+    job.paused && element('span', {class: 'warning'}, `paused: ${job.paused.reason}`),
+    job.overdueSince && element('span', {class: 'bad'}, 'overdue for ', since(job.overdueSince)),
+    job.missed > 0 && element('span', {class: 'warning'}, `${number(job.missed)} missed in the last day`),
+    job.waiting > 0 && `${plural(job.waiting, 'run')} waiting`,
+  ].filter(Boolean);
 }
 
 function one(main, route, api) {
   const path = `/v1${api.path('jobs', route.name)}`;
   const pause = `${path}/pause`;
+  let pages = []; // for each page before the one that is shown, its `next`
+  const move = (text, isPossible, to) => element('button', {type: 'button', disabled: !isPossible, onclick: () => {
+    pages = to;
+    refresh();
+  }}, text);
   return showThing(main, route, api, {
     kind: 'job',
     path,
     topic: 'synod.runs',
     key: route.name,
     read: async () => {
-      const [{jobs}, {runs}] = await Promise.all([
-        api.get(`/v1/jobs?${new URLSearchParams({prefix: route.name, limit: 1, consistency: 'local'})}`),
-        api.get(`${path}/runs?limit=20&consistency=local`)]);
-      return {paused: jobs.find((job) => job.job === route.name)?.paused, runs};
+      const newer = pages;
+      const query = new URLSearchParams({limit: FIRINGS, consistency: 'local'});
+      newer.forEach((next) => query.set('before', next));
+      try {
+        const [job, page] = await Promise.all([
+          api.get(`${path}?consistency=local`), api.get(`${path}/firings?${query}`)]);
+        return {...job, ...page, newer, path};
+      } catch (failure) {
+        if (failure.status !== 404) {
+          throw failure;
+        }
+        return {isUnknown: true, firings: [], newer: []};
+      }
     },
-    state: (job) => [
-      job.paused ? [element('h2', {}, 'Paused'), facts([
-        ['Reason', job.paused.reason], ['By', job.paused.by], ['For', since(job.paused.pausedAt)]])] : null,
-      element('h2', {}, job.runs.length ? 'Newest runs' : 'It has not run'),
-      runs(job.runs),
-    ],
-    operations: (job) => [job.paused
+    state: (job) => (job.isUnknown ? element('h2', {}, 'The cluster does not know this job') : state(job)),
+    below: ({firings, next, newer, ...job}) => (firings.length > 0 || newer.length > 0)
+      && element('section', {'aria-labelledby': 'runs'},
+        element('h2', {id: 'runs'}, 'Runs'),
+        firings.length > 0 && [bars(firings), runTable(firings, job)],
+        Boolean(next || newer.length > 0) && element('div', {class: 'foot'}, element('p', {}),
+          element('div', {class: 'buttons', tabindex: -1},
+            move('Newer', newer.length > 0, newer.slice(0, -1)), move('Older', Boolean(next), [...newer, next])))),
+    operations: (job) => [job.isUnknown ? null : runNow(job), job.paused
       ? operation('Resume the job', 'Its next firing runs again.', () => api.send('DELETE', pause))
       : operation('Pause the job', 'No new run begins until somebody resumes it. A run that has begun goes on.',
         (reason) => api.send('PUT', pause, {reason}))],
   });
 }
 
-function runs(runs) {
-  return runs.length === 0 ? null : element('ol', {class: 'queue'}, runs.map((run) =>
-    element('li', {'data-key': run.firing}, element('time', {datetime: run.firing}, moment(run.firing)), ' ',
-      outcome(run), ' by ', link('session', run.session, run.runner),
-      run.attempt > 1 ? ` (attempt ${number(run.attempt)} of ${number(run.maxAttempts)})` : null,
-      run.detail ? element('span', {class: 'muted'}, ` ${run.detail}`) : null)));
+function state(job) {
+  const {paused} = job;
+  return [
+    element('h2', {class: job.overdueSince && !paused ? 'bad' : null},
+      paused ? 'Paused' : job.overdueSince ? 'Overdue' : job.schedule ? 'Scheduled' : 'No schedule is known'),
+    facts([
+      ['Reason', paused?.reason],
+      ['Paused by', paused?.by],
+      ['Paused for', paused && since(paused.pausedAt)],
+      ['Overdue since', job.overdueSince && at(job.overdueSince)],
+      ['Schedule', job.schedule && element('code', {}, job.schedule)],
+      ['Next firing', job.nextFiring && at(job.nextFiring)],
+      ['Instances', job.schedule || job.instances > 0
+        ? element('span', {class: job.instances === 0 ? 'bad' : null}, number(job.instances)) : null],
+      ['Last success', job.lastSuccessAt ? [since(job.lastSuccessAt), ' ago'] : 'none is stored'],
+      ['Missed in a day', job.missed > 0 ? element('span', {class: 'warning'}, number(job.missed)) : null],
+    ]),
+  ];
 }

@@ -109,7 +109,7 @@ function members(cluster, api) {
       `${bytes(cluster.memory.used)} of ${bytes(cluster.memory.limit)} in use`,
       cluster.observers ? ` · ${plural(cluster.observers, 'sidecar')}` : null,
       isVoter(cluster) ? null : ' · only a voter sees whether the other voters work',
-      ` · ${number(cluster.chosenThrough)} decrees`),
+      ` · at position ${cluster.chosenThrough}`),
   ];
 }
 

@@ -28,7 +28,7 @@ function all(main, route, api) {
       {title: 'Session', cell: (session) => link('session', session.id)},
       {title: 'For', cell: (session) => since(session.openedAt)},
       {title: 'Ends after silence of', cell: (session) => session.ttl},
-      {title: 'Locks, held or awaited', number: true, cell: (session) => number(session.holds.length)},
+      {title: 'Locks', number: true, cell: (session) => number(session.holds.length)},
       {title: 'Candidate in', number: true, cell: (session) => number(session.candidacies.length)},
     ],
   });
@@ -59,7 +59,7 @@ function one(main, route, api) {
         ['Ends after silence of', session.ttl],
         ...Object.entries(session.metadata),
       ]),
-      locks(session),
+      names('Holds', session.holds.map((hold) => link('lock', hold.lock))),
       names('Candidate in', session.candidacies.map((candidacy, i) =>
         [link('election', candidacy.election), role(candidacy, session.elections[i])])),
     ],
@@ -69,13 +69,6 @@ function one(main, route, api) {
       'This process loses all its locks and leads at once. If it still works, it notices at its next request.',
       (reason) => remove(path, reason))],
   });
-}
-
-function locks({holds, waiting}) {
-  const awaited = new Set(waiting?.waits.map(({lock, hold}) => `${lock}/${hold}`));
-  const isKnown = waiting && waiting.total === waiting.waits.length;
-  return names(isKnown ? 'Holds' : 'Holds or waits for',
-    holds.filter(({lock, hold}) => !awaited.has(`${lock}/${hold}`)).map((hold) => link('lock', hold.lock)));
 }
 
 function role({candidate}, election) {

@@ -17,9 +17,9 @@ const EXPLAINED = ['lock', 'election', 'job'];
  * @param {function(): Promise<object>} thing.read reads its state, if that is not simply at `path`
  * @param {string} thing.topic where its history is
  * @param {string} thing.key of the events in its history
- * @param {function(object): Array} thing.state the present state, from what the API answers
- * @param {function(object): Array} thing.operations the operator's buttons
- * @param {function(object): Array} thing.below more of the state, in the full width of the page
+ * @param {function(any): Array} thing.state the present state, from what the API answers
+ * @param {function(any): Array} thing.operations the operator's buttons
+ * @param {function(any): Array} thing.below more of the state, in the full width of the page
  * @returns {function()} ends it
  */
 export function showThing(main, route, api, thing) {

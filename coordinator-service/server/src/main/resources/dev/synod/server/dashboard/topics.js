@@ -65,7 +65,7 @@ function one(main, route, api) {
   }
 
   replace(main,
-    element('p', {class: 'path'}, element('a', {href: '#/topics'}, 'Topics'), ' / '),
+    element('p', {class: 'path'}, element('a', {href: '#/topics'}, 'Topics')),
     element('div', {class: 'head'}, element('h1', {}, route.name),
       element('a', {href: `#/diagram?topic=${encodeURIComponent(route.name)}`}, 'Show as a diagram')),
     listeners,
