@@ -76,11 +76,11 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
     @SuppressWarnings("this-escape") // the constructor calls no method that a subclass in the tests overrides
     public SessionKeeper(SynodClient client, Timers timers, Executor executor, SessionSettings settings) {
         this.client = client;
-        this.timers = timers;
+        this.timers = timers.forUpkeep(this::keptSince);
         this.executor = executor;
         this.settings = settings;
         notifier = new SerialExecutor(executor);
-        pauses = new PauseDetector(timers, Duration.ofMillis(500));
+        pauses = new PauseDetector(this.timers, Duration.ofMillis(500));
         pauses.onPause(length -> look());
         client.onFirstPositions(this::endIfRestored);
     }
@@ -376,6 +376,12 @@ public class SessionKeeper implements SynodSession, AutoCloseable {
                 }
             }
         });
+    }
+
+    private Optional<String> keptSince(long nanos) {
+        synchronized (lock) {
+            return session().filter(any -> confirmed - nanos > 0 && !hasKeepAliveFailed && closers.isEmpty());
+        }
     }
 
     private boolean isRenewalDue() {

@@ -1,6 +1,7 @@
 package dev.synod.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -56,6 +57,21 @@ public interface Timers {
         } finally {
             timer.cancel();
         }
+    }
+
+    /**
+     * The clock by which a session is kept alive. A test's clock lets it stand still while the session is well and
+     * nothing else happens, and so saves the keep-alives of that time.
+     */
+    default Timers forUpkeep(Upkeep upkeep) {
+        return this;
+    }
+
+    /** What keeps a session alive. */
+    interface Upkeep {
+
+        /** The session, if its last keep-alive has succeeded, and was sent after this time of its own clock. */
+        Optional<String> keptSince(long nanos);
     }
 
     /** A scheduled task. */

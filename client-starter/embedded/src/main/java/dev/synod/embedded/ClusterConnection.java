@@ -32,6 +32,7 @@ final class ClusterConnection {
     }
 
     void cut() {
+        drive.cut();
         cut.complete(null);
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.embedded;
 
+import dev.synod.coordination.name.SessionId;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
 import dev.synod.node.port.Coordinator;
@@ -15,11 +16,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** A cluster of one node inside this process: the production engine, with a journal in memory that is not kept. */
 public final class EmbeddedCluster implements AutoCloseable {
@@ -88,6 +91,9 @@ public final class EmbeddedCluster implements AutoCloseable {
 
         /** Called when a request is over that may have made this thread wait. */
         void answered();
+
+        /** Called when a connection is cut. */
+        default void cut() {}
 
         @Override
         void close();
@@ -188,6 +194,16 @@ public final class EmbeddedCluster implements AutoCloseable {
             @Override
             public long dueNanos() {
                 return node.dueNanos() - clock.ahead.get();
+            }
+
+            @Override
+            public long skipIdleTime(Set<String> kept, long atMost) {
+                return node.skipIdleTime(kept.stream().map(SessionId::parse).collect(Collectors.toSet()), atMost);
+            }
+
+            @Override
+            public void cut() {
+                timers.skipNothingYet();
             }
 
             @Override

@@ -11,11 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Tasks run in the order in which they are due. Each task, and everything that follows from it, ends before time
  * advances further.
+ *
+ * <p>An idle day has 25,000 keep-alives and 86,400 heartbeats. So after the first minute of an advance, while all
+ * sessions are well, the time jumps to the next task or expiry. The clock of their upkeep stands still meanwhile, and
+ * the cluster counts them as renewed.
  */
 public final class VirtualTimers implements Timers {
 
@@ -34,9 +40,18 @@ public final class VirtualTimers implements Timers {
 
         /** Runs everything that is due. */
         void settle();
+
+        /** Returns for how many nanoseconds it has nothing to do, and lets these sessions live through them. */
+        long skipIdleTime(Set<String> kept, long atMost);
     }
 
-    private record Task(long at, long number, Runnable work) {}
+    /** @param upkeep whose task it is; then {@code at} is a time of its clock */
+    private record Task(long at, long number, Runnable work, Optional<Upkeep> upkeep) {}
+
+    private static final Comparator<Task> IN_ORDER = Comparator.comparingLong(Task::at).thenComparingLong(Task::number);
+
+    /** In this time a process learns what a test has done to it. */
+    private static final long NEVER_SKIPPED = Duration.ofMinutes(1).toNanos();
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -44,13 +59,23 @@ public final class VirtualTimers implements Timers {
     @SuppressWarnings("UnnecessaryLambda") // it is known by its identity
     private static final Runnable TURNED = () -> {};
 
-    private final PriorityQueue<Task> tasks =
-            new PriorityQueue<>(Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>(IN_ORDER);
+
+    /** Guarded by {@link #tasks}. */
+    private final PriorityQueue<Task> upkeepTasks = new PriorityQueue<>(IN_ORDER);
+
     private final List<Driven> driven = new CopyOnWriteArrayList<>();
     private final VirtualThreads workers = new VirtualThreads();
     private final Object advancing = new Object();
     private volatile @Nullable Thread pauser;
     private volatile long nanos;
+
+    /** The time without what was skipped. */
+    private volatile long upkeepNanos;
+
+    /** When a test may last have harmed a session, in {@link #upkeepNanos}. */
+    private volatile long disturbed;
+
     private long numbered;
 
     @Override
@@ -66,21 +91,45 @@ public final class VirtualTimers implements Timers {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
+        return after(delay, task, Optional.empty());
+    }
+
+    private Timer after(Duration delay, Runnable task, Optional<Upkeep> upkeep) {
         synchronized (tasks) {
-            var due = new Task(nanos + Math.max(0, delay.toNanos()), numbered++, task);
-            if (due.at() <= nanos && !workers.isStopped()) {
+            long wait = Math.max(0, delay.toNanos());
+            if (wait == 0 && !workers.isStopped()) {
                 workers.execute(task);
                 return () -> {}; // it has begun
             }
-            tasks.add(due);
-            return () -> cancel(due);
+            var queue = upkeep.isPresent() ? upkeepTasks : tasks;
+            var due = new Task((upkeep.isPresent() ? upkeepNanos : nanos) + wait, numbered++, task, upkeep);
+            queue.add(due);
+            return () -> {
+                synchronized (tasks) {
+                    queue.remove(due);
+                }
+            };
         }
     }
 
-    private void cancel(Task task) {
-        synchronized (tasks) {
-            tasks.remove(task);
-        }
+    @Override
+    public Timers forUpkeep(Upkeep upkeep) {
+        return new Timers() {
+            @Override
+            public long nanos() {
+                return upkeepNanos;
+            }
+
+            @Override
+            public Timer after(Duration delay, Runnable task) {
+                return VirtualTimers.this.after(delay, task, Optional.of(upkeep));
+            }
+
+            @Override
+            public <T> T await(CompletableFuture<T> ready) {
+                return VirtualTimers.this.await(ready);
+            }
+        };
     }
 
     /** The executor for the process's requests. Time does not advance while its tasks run, unless they wait. */
@@ -101,8 +150,9 @@ public final class VirtualTimers implements Timers {
         workers.checkOutside();
         synchronized (advancing) {
             long end = nanos + time.toNanos();
+            skipNothingYet();
             runUntil(end);
-            nanos = end;
+            passTo(end);
         }
     }
 
@@ -141,6 +191,11 @@ public final class VirtualTimers implements Timers {
         settle();
     }
 
+    /** Lets the next minute pass with all its keep-alives. */
+    void skipNothingYet() {
+        disturbed = upkeepNanos;
+    }
+
     void drive(Driven one) {
         driven.add(one);
     }
@@ -177,22 +232,62 @@ public final class VirtualTimers implements Timers {
 
     /** Advances the time to what is due next. Returns a task, or runs the cluster, which goes on during a pause. */
     private Optional<Runnable> next(long end) {
+        if (upkeepNanos - disturbed > NEVER_SKIPPED && driven.size() == 1 && !workers.isStopped()) {
+            skipIdleTime(end);
+        }
         long turn = Long.MAX_VALUE;
         for (var one : driven) {
             turn = Math.min(turn, one.dueNanos());
         }
         synchronized (tasks) {
-            var first = workers.isStopped() ? null : tasks.peek();
-            if (first != null && first.at() <= end && Math.max(nanos, first.at()) < turn) {
-                nanos = Math.max(nanos, first.at());
-                return Optional.of(tasks.remove().work());
+            var queue = isUpkeepFirst() ? upkeepTasks : tasks;
+            var first = workers.isStopped() ? null : queue.peek();
+            if (first != null && due(first) <= end && Math.max(nanos, due(first)) < turn) {
+                passTo(due(first));
+                return Optional.of(queue.remove().work());
             }
         }
         if (turn > end) {
             return Optional.empty();
         }
-        nanos = Math.max(nanos, turn);
+        passTo(turn);
         driven.forEach(Driven::settle);
         return Optional.of(TURNED);
+    }
+
+    private boolean isUpkeepFirst() {
+        var upkeep = upkeepTasks.peek();
+        var other = tasks.peek();
+        return other == null
+                || (upkeep != null
+                        && (due(upkeep) == due(other) ? upkeep.number() < other.number() : due(upkeep) < due(other)));
+    }
+
+    private long due(Task task) {
+        return task.upkeep().isPresent() ? task.at() + nanos - upkeepNanos : task.at();
+    }
+
+    private void passTo(long time) {
+        synchronized (tasks) {
+            long passed = Math.max(0, time - nanos);
+            nanos += passed;
+            upkeepNanos += passed;
+        }
+    }
+
+    private void skipIdleTime(long end) {
+        List<Upkeep> keepers;
+        long until;
+        synchronized (tasks) {
+            keepers = upkeepTasks.stream().flatMap(task -> task.upkeep().stream()).distinct().toList();
+            until = tasks.isEmpty() ? end : Math.min(end, tasks.element().at());
+        }
+        var kept = keepers.stream().flatMap(one -> one.keptSince(disturbed).stream()).collect(Collectors.toSet());
+        if (until > nanos && kept.size() == keepers.size()) {
+            long skipped = driven.getFirst().skipIdleTime(kept, until - nanos);
+            synchronized (tasks) {
+                nanos += skipped;
+            }
+        }
     }
 }

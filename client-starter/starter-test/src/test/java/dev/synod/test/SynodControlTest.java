@@ -3,6 +3,7 @@ package dev.synod.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.api.OpenSessionRequest;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
 import dev.synod.client.SessionElections;
@@ -10,12 +11,18 @@ import dev.synod.client.SessionEvents;
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SessionLocks;
 import dev.synod.client.SessionSettings;
+import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.aop.framework.ProxyFactory;
 
 /** A process as the starter builds it, and what a test does to it. */
 @SynodTest
@@ -66,13 +73,61 @@ class SynodControlTest {
 
     @Test
     void anotherKeepsItsLockForLongerThanAnySessionLivesUnheard() {
-        keeper.close(); // without its keep-alives, a day passes sooner
         var theirs = synod.otherTakesLock("ledger");
         synod.otherRuns("bills", synod.clock().instant()).close();
 
         synod.advance(Duration.ofHours(25));
 
         assertThat(synod.client().isCurrent("ledger", theirs.fencingToken())).isTrue();
+    }
+
+    @Test
+    void anIdleDayPassesWithoutItsKeepAlives() {
+        var keepAlives = new AtomicInteger();
+        var counting = new ProxyFactory(SynodClient.class, (MethodInterceptor) request -> {
+            keepAlives.addAndGet(request.getMethod().getName().equals("keepAlive") ? 1 : 0);
+            return request.getMethod().invoke(synod.client(), request.getArguments());
+        });
+        try (var second = new SessionKeeper(
+                (SynodClient) counting.getProxy(), synod.timers(), synod.executor(), SessionSettings.of("two", TTL))) {
+            second.start();
+            var session = second.session();
+
+            synod.advance(Duration.ofDays(1));
+
+            assertThat(keepAlives.get()).isBetween(1, 100);
+            assertThat(synod.client().keepAlive(session.orElseThrow()).id()).isEqualTo(second.session().orElseThrow());
+        }
+    }
+
+    @Test
+    void inIdleHoursWhatHasAnEndEndsAtItsTime() {
+        var request = new OpenSessionRequest(Optional.of("silent"), Optional.of("2h"), Optional.empty());
+        var silent = synod.client().open(request, "key").id();
+        var end = synod.clock().instant().plus(Duration.ofHours(2));
+        var held = locks.tryAcquire("ledger", Duration.ZERO).orElseThrow();
+
+        synod.advance(Duration.ofHours(5));
+
+        var last = synod.client().events("synod.sessions", 0, Duration.ZERO).getLast();
+        assertThat(last.key()).contains(silent);
+        assertThat(last.publishedAt()).isBetween(end, end.plusSeconds(1));
+        assertThat(held.isValid()).isTrue();
+        assertThat(synod.client().isCurrent("ledger", held.fencingToken())).isTrue();
+    }
+
+    @Test
+    void aSessionThatIsCutOffInIdleHoursExpiresHereAndInTheCluster() {
+        var held = locks.tryAcquire("ledger", Duration.ZERO).orElseThrow();
+        var cut = synod.clock().instant().plus(Duration.ofHours(1));
+        var lost = new AtomicReference<>(Instant.MIN);
+        held.onLost(() -> lost.set(synod.clock().instant()));
+        synod.timers().after(Duration.ofHours(1), synod::cutOff);
+
+        synod.advance(Duration.ofMinutes(62));
+
+        assertThat(lost.get()).isBetween(cut, cut.plus(TTL));
+        assertThat(synod.otherTakesLock("ledger").fencingToken()).isGreaterThan(held.fencingToken());
     }
 
     @Test

@@ -26,8 +26,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Timeout(120)
 class VirtualDayTest {
 
-    /** The keep-alives of one day. With a thread for each task, a day would start twenty times as many. */
-    private static final int KEEP_ALIVES = 25_920;
+    /** How often in a day an instance asks Synod for the due runs of a job. */
+    private static final int POLLS = 2_880;
 
     @Test
     void daysPassWithoutAThreadForEachTask(
@@ -43,7 +43,7 @@ class VirtualDayTest {
             threads = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount() - threads;
             System.out.printf("day %d: %d ms, %d ms of CPU, %d threads%n",
                     day, (System.nanoTime() - begun) / 1_000_000, cpu().minus(used).toMillis(), threads);
-            assertThat(threads).isLessThan(KEEP_ALIVES);
+            assertThat(threads).isLessThan(POLLS);
             assertThat(night.firings()).hasSize(day).doesNotHaveDuplicates();
         }
         assertThat(session.session()).isPresent().isEqualTo(first);

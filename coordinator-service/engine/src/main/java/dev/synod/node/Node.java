@@ -178,6 +178,21 @@ public final class Node implements ClusterNode, Transport.Inbox {
         return mailbox.size() > 0 ? clock.nanos() : core.dueNanos();
     }
 
+    /**
+     * For a node without peers under a test's clock: does without turns for as long as only heartbeats would be due, at
+     * most {@code atMost} nanoseconds. Returns that time, by which the caller must advance the clock.
+     *
+     * @param kept count as renewed all that time
+     */
+    public long skipIdleTime(Set<SessionId> kept, long atMost) {
+        working.lock();
+        try {
+            return mailbox.size() > 0 ? 0 : core.skipIdleTime(kept, atMost);
+        } finally {
+            working.unlock();
+        }
+    }
+
     /** Parks the calling thread until a turn is due. */
     void sleep() {
         wakesAt = dueNanos();

@@ -5,6 +5,7 @@ import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.SessionId;
 import dev.synod.node.consensus.ClusterIdentity;
 import dev.synod.node.consensus.ConsensusDriver;
 import dev.synod.node.membership.Administration;
@@ -251,6 +252,19 @@ final class NodeCore implements ConsensusDriver.Listener {
 
     long dueNanos() {
         return hasWork() || consensus.delivery().isBehind() ? now : consensus.dueNanos(timeouts.next(nextHeartbeat));
+    }
+
+    /** See {@link Node#skipIdleTime}. */
+    long skipIdleTime(Set<SessionId> kept, long atMost) {
+        long from = ports.clock().nanos();
+        long until = timeouts.next(from + atMost);
+        if (hasWork() || state.whole().hasHoldsToExpire(ports.clock().wall().plusNanos(until - from))) {
+            return 0;
+        }
+        long skipped = expirations.keepUntilNext(kept, from, until) - from;
+        now += skipped; // the next turn must not take that time for a pause
+        busySince += skipped;
+        return skipped;
     }
 
     private boolean hasWork() {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -337,6 +338,28 @@ public final class Expirations {
             run.deadline = now - stalled + nanos;
             queue.add(new Due(run.deadline, 0, expiring, run));
         }
+    }
+
+    // ---- under a test's clock
+
+    /**
+     * Lets these sessions count as renewed from now until something else expires, at most until {@code atLatest}.
+     * Returns that time; now if one of them has ended.
+     */
+    public long keepUntilNext(Set<SessionId> sessions, long now, long atLatest) {
+        var kept = new ArrayList<Running>();
+        long until = atLatest;
+        for (var entry : running.entrySet()) {
+            var run = entry.getValue();
+            if (entry.getKey() instanceof Expiring.OfSession(SessionId session) && sessions.contains(session)) {
+                kept.add(run);
+            } else if (run.deadline + stalled - until < 0) {
+                until = run.deadline + stalled;
+            }
+        }
+        long length = kept.size() < sessions.size() ? 0 : Math.max(0, until - now);
+        kept.forEach(run -> run.deadline += length);
+        return now + length;
     }
 
     // ---- where renewals are in the log, and everyone measures
