@@ -1,6 +1,7 @@
 package dev.synod.client;
 
-import dev.synod.api.RepeatableRuns;
+import dev.synod.api.DueRuns;
+import dev.synod.api.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,22 +26,27 @@ public interface Runs {
     }
 
     /**
-     * The abandoned runs of a job that can be claimed again. Waits until there is one and the job has changed after
-     * {@code position}, at most {@code wait}.
+     * Tells Synod that this process can run a job, and returns the firings that wait for a process: requested, to be
+     * retried, missed or abandoned. Waits until there is one and the job has changed after {@code position}, at most
+     * {@code wait}.
      *
-     * @throws UnsupportedOperationException if the implementation knows no abandoned runs
+     * @throws UnsupportedOperationException if the implementation knows no such firings
      */
-    default RepeatableRuns repeatable(String job, long position, Duration wait) {
+    default DueRuns due(JobOptions job, long position, Duration wait) {
         throw new UnsupportedOperationException();
     }
 
     /**
-     * As {@link #tryClaim(ClaimOptions)}, for a firing that may come from a schedule.
+     * The newest attempt of a firing; empty if Synod stores none.
      *
-     * @param schedule with its zone. The claim is refused with {@code NAME_IN_USE} while a live session has claimed the
-     *     job with another
+     * @throws UnsupportedOperationException if the implementation stores no runs
      */
-    default Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
+    default Optional<Run> find(String job, Instant firing) {
+        throw new UnsupportedOperationException();
+    }
+
+    /** As {@link #tryClaim(ClaimOptions)}, for a firing that has a schedule or retries, or that is repeated. */
+    default Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
         return tryClaim(claim);
     }
 
@@ -84,6 +90,52 @@ public interface Runs {
     record ClaimOptions(String job, Instant firing, int maxAttempts, boolean overlap) {}
 
     /**
+     * Where a firing comes from, and what follows if its run fails.
+     *
+     * @param schedule with its zone. The claim is refused with {@code NAME_IN_USE} while a live session has declared
+     *     the job with another
+     */
+    record ClaimTerms(Optional<String> schedule, Basis basis, Optional<Retries> retries) {
+
+        /** Without a schedule and without retries. */
+        public static ClaimTerms of(Basis basis) {
+            return new ClaimTerms(Optional.empty(), basis, Optional.empty());
+        }
+    }
+
+    /** Why a firing may be claimed. */
+    sealed interface Basis {
+
+        /** It has no run, or an abandoned one with attempts left. */
+        record Due() implements Basis {}
+
+        /** A request or a retry waits for it: {@link dev.synod.api.DueRun#request}. The claim uses that up. */
+        record Requested(long request) implements Basis {}
+
+        /** The caller repeats the attempt with this token, which has ended without success. */
+        record Repeated(long fencingToken) implements Basis {}
+
+        /** The caller repeats the attempt with this token, even if it has succeeded. */
+        record Forced(long fencingToken) implements Basis {}
+    }
+
+    /**
+     * How a failed run is repeated.
+     *
+     * @param times 1 to 100
+     * @param pause before the first retry. It doubles with each further one, up to an hour
+     */
+    record Retries(int times, Duration pause) {}
+
+    /**
+     * A job that this process can run.
+     *
+     * @param schedule with its zone; empty if it has none
+     * @param catchUp which missed firings are due: {@code last}, or those within a duration; empty for none
+     */
+    record JobOptions(String job, Optional<String> schedule, Optional<String> catchUp) {}
+
+    /**
      * A run that this process has claimed and not yet finished. Finish or abandon it even if it is lost: until then,
      * the process keeps others from repeating it, if it can. The outcome of a lost run is still reported, unless the
      * cluster has ended its session. Then the report throws {@link LeaseLostException}.
@@ -94,6 +146,11 @@ public interface Runs {
 
         /** How many times the run has been claimed, 1 for the first. */
         int attempt();
+
+        /** How often the firing was forced to run again after it had succeeded; 0 if never. */
+        default int round() {
+            return 0;
+        }
 
         void succeeded();
 
@@ -112,8 +169,8 @@ public interface Runs {
         default void abandon() {}
 
         /**
-         * Runs the action when Synod has confirmed the outcome, so that nobody repeats the run. Call it before the run
-         * is finished. The action runs in the thread that gets the answer, and never if the run is lost or abandoned.
+         * Runs the action when Synod has confirmed that the run has succeeded, so that nobody repeats it unless forced.
+         * Call it before the run is finished. The action runs in the thread that gets the answer.
          */
         default void onConfirmed(Runnable action) {}
     }

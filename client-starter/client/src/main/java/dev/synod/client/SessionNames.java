@@ -60,7 +60,8 @@ public final class SessionNames {
         JOB,
         ELECTION,
         LOCK,
-        SCHEDULE;
+        SCHEDULE,
+        UNSCHEDULED;
 
         String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -149,6 +150,28 @@ public final class SessionNames {
         schedule.ifPresent(text -> use(active, new Use(Kind.SCHEDULE, job, naming.job(job), text)));
     }
 
+    /**
+     * Says that this process can run a job, now and in each later session. The cluster then knows which firings are
+     * missing, and whether a process could have run them. A refusal is left to the job's claims.
+     */
+    void declare(String job, Optional<String> schedule) {
+        var use = new Use(
+                schedule.isPresent() ? Kind.SCHEDULE : Kind.UNSCHEDULED, job, naming.job(job), schedule.orElse("-"));
+        synchronized (this) {
+            if (status(use).isEmpty() && hasRoom(use)) {
+                note(new Status(use, Optional.empty(), Optional.empty()));
+            }
+        }
+        try {
+            keeper.living().ifPresent(active -> {
+                useJob(active, job, Optional.empty());
+                use(active, use);
+            });
+        } catch (SynodException.Refused refused) {
+            LOG.debug("Synod has not taken the schedule of {}: {}", job, refused.getMessage());
+        }
+    }
+
     /** Comes before each candidate. */
     void useElection(ActiveSession active, String election) {
         ofElection(election).forEach(use -> use(active, use));
@@ -195,7 +218,8 @@ public final class SessionNames {
             ask(active, List.of(use));
         } catch (SynodException.Refused refused) {
             var detail = refused.problem().detail();
-            if (isFinal(refused) && noteRefusal(use, detail)) {
+            // A leader runs its jobs whatever schedule the others have.
+            if (isFinal(refused) && noteRefusal(use, detail) && !ofLeaders.contains(use.written())) {
                 LOG.atLevel(use.kind() == Kind.SCHEDULE ? Level.WARN : Level.ERROR).log(detail);
             }
             throw refused;

@@ -1,10 +1,10 @@
 package dev.synod.client;
 
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRuns;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,6 +29,8 @@ public final class SessionRuns implements Runs {
     private static final int MOST_WATCHES = 20;
     private static final int LONGEST_DETAIL = 1_024;
     private static final int MOST_MISSED = 1_000;
+    private static final String SUCCEEDED = "succeeded";
+    private static final String FAILED = "failed";
     private static final String ABANDONED = "abandoned";
     private static final String SESSION_LOST = "this process lost its session while it claimed a run of ";
 
@@ -61,20 +63,26 @@ public final class SessionRuns implements Runs {
     }
 
     @Override
-    public RepeatableRuns repeatable(String job, long position, Duration wait) {
-        return client.repeatableRuns(names.naming().job(job), position, wait);
+    public DueRuns due(JobOptions job, long position, Duration wait) {
+        names.declare(job.job(), job.schedule());
+        return client.dueRuns(names.naming().job(job.job()), job.catchUp(), position, wait);
+    }
+
+    @Override
+    public Optional<Run> find(String job, Instant firing) {
+        return client.run(names.naming().job(job), firing);
     }
 
     @Override
     public Claim tryClaim(ClaimOptions claim) {
-        return tryClaim(claim, Optional.empty());
+        return tryClaim(claim, ClaimTerms.of(new Basis.Due()));
     }
 
     @Override
-    public Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
+    public Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
         var active = session(claim);
         active.requireOpen();
-        names.useJob(active, claim.job(), schedule);
+        names.useJob(active, claim.job(), terms.schedule());
         var named = new Named(active.session(), names.naming().job(claim.job()), claim.firing());
         if (!active.claimed().add(named)) {
             if (active.outcomes().keySet().stream().anyMatch(run -> run instanceof Mine mine && mine.leaves(named))) {
@@ -84,7 +92,7 @@ public final class SessionRuns implements Runs {
         }
         boolean isGranted = false;
         try {
-            var answer = ask(active, named, claim);
+            var answer = ask(active, named, claim, terms);
             isGranted = answer instanceof Claim.Granted;
             return answer;
         } finally {
@@ -107,11 +115,11 @@ public final class SessionRuns implements Runs {
         }
     }
 
-    private Claim ask(ActiveSession active, Named named, ClaimOptions claim) {
+    private Claim ask(ActiveSession active, Named named, ClaimOptions claim, ClaimTerms terms) {
         try {
-            var run = settled(active, named, claim);
+            var run = settled(active, named, request(active, claim, terms.basis()));
             active.unanswered().remove(named);
-            var mine = new Mine(active, named, run);
+            var mine = new Mine(active, named, run, terms.retries());
             // Synod also answers with a run that this session has already finished.
             if (run.state() != Run.State.claimed) {
                 return denied(run.state().name());
@@ -127,7 +135,7 @@ public final class SessionRuns implements Runs {
             }
             if (refused.type() == ProblemType.ALREADY_CLAIMED) {
                 return endLateRun(active, named, refused)
-                        ? ask(active, named, claim)
+                        ? ask(active, named, claim, terms)
                         : denied(named, refused.problem());
             }
             if (SessionKeeper.hasEnded(refused)) {
@@ -229,12 +237,7 @@ public final class SessionRuns implements Runs {
     }
 
     /** Repeats the request until it is known who has the run: this session must not keep a run unknowingly. */
-    private Run settled(ActiveSession active, Named named, ClaimOptions claim) {
-        var request = new ClaimRequest(
-                Optional.of(active.session()),
-                Optional.empty(),
-                Optional.of(claim.maxAttempts()),
-                Optional.of(claim.overlap()));
+    private Run settled(ActiveSession active, Named named, ClaimRequest request) {
         boolean mayBeMine = false;
         while (true) {
             try {
@@ -258,6 +261,23 @@ public final class SessionRuns implements Runs {
         }
     }
 
+    private static ClaimRequest request(ActiveSession active, ClaimOptions claim, Basis basis) {
+        var request = new ClaimRequest(
+                Optional.of(active.session()),
+                Optional.empty(),
+                Optional.of(claim.maxAttempts()),
+                Optional.of(claim.overlap()));
+        if (basis instanceof Basis.Requested requested) {
+            return request.forRequest(requested.request());
+        }
+        if (basis instanceof Basis.Repeated repeated) {
+            return request.repeating(repeated.fencingToken());
+        }
+        return basis instanceof Basis.Forced forced
+                ? request.repeating(forced.fencingToken()).forced()
+                : request;
+    }
+
     private void pause() {
         var over = new CompletableFuture<Boolean>();
         timers.after(PAUSE, () -> over.complete(true));
@@ -270,14 +290,18 @@ public final class SessionRuns implements Runs {
 
         private final Named named;
         private final int attempt;
+        private final int round;
+        private final Optional<Retries> retries;
         private final AtomicBoolean isFinished = new AtomicBoolean();
         private final Queue<Runnable> confirmations = new ConcurrentLinkedQueue<>();
         private volatile boolean isAbandoned;
 
-        Mine(ActiveSession active, Named named, Run run) {
+        Mine(ActiveSession active, Named named, Run run, Optional<Retries> retries) {
             super(active, named.job, run.fencingToken(), executor);
             this.named = named;
+            this.retries = retries;
             attempt = run.attempt();
+            round = run.round();
         }
 
         @Override
@@ -296,13 +320,18 @@ public final class SessionRuns implements Runs {
         }
 
         @Override
+        public int round() {
+            return round;
+        }
+
+        @Override
         public void succeeded() {
-            finish("succeeded", Optional.empty());
+            finish(SUCCEEDED, Optional.empty());
         }
 
         @Override
         public void failed(String detail) {
-            finish("failed", Optional.of(cut(detail)));
+            finish(FAILED, Optional.of(cut(detail)));
         }
 
         @Override
@@ -344,7 +373,7 @@ public final class SessionRuns implements Runs {
             if (isFinished.getAndSet(true)) {
                 throw new LeaseLostException(named.job, fencingToken());
             }
-            if (session().isClosing() && (outcome.equals("failed") || Thread.currentThread().isInterrupted())) {
+            if (session().isClosing() && (outcome.equals(FAILED) || Thread.currentThread().isInterrupted())) {
                 LOG.warn("the shutdown may have broken off the run {} of {}, so it is left to another process",
                         named.firing, named.job);
                 leave();
@@ -364,7 +393,10 @@ public final class SessionRuns implements Runs {
 
         /** Returns Synod's answer if the run was over before. */
         private Optional<SynodException.Refused> report(String outcome, Optional<String> detail) {
-            var request = new OutcomeRequest(Optional.of(fencingToken()), Optional.of(outcome), detail);
+            var plain = new OutcomeRequest(Optional.of(fencingToken()), Optional.of(outcome), detail);
+            var request = retries.filter(any -> outcome.equals(FAILED))
+                    .map(wanted -> plain.withRetries(wanted.times(), wanted.pause()))
+                    .orElse(plain);
             var what = "the run " + named.firing + " of " + named.job;
             Runnable report = () -> tell(request);
             session().outcomes().put(this, report);
@@ -384,7 +416,8 @@ public final class SessionRuns implements Runs {
         private void tell(OutcomeRequest request) {
             try {
                 client.finish(named.job, named.firing, request);
-                for (var action = confirmations.poll(); action != null && !isAbandoned; action = confirmations.poll()) {
+                boolean isDone = request.outcome().equals(Optional.of(SUCCEEDED));
+                for (var action = confirmations.poll(); action != null && isDone; action = confirmations.poll()) {
                     SerialExecutor.guarded(action).run();
                 }
                 confirmed();

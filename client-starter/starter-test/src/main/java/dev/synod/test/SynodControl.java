@@ -15,6 +15,7 @@ import dev.synod.client.Timers;
 import dev.synod.embedded.EmbeddedCluster;
 import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.embedded.VirtualTimers;
+import dev.synod.spring.Jobs;
 import dev.synod.test.DatabaseFaults.Fault;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,9 +26,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Controls a test: a cluster in the test's JVM, the process under test that is its client, and the clock of both.
@@ -46,11 +50,15 @@ public final class SynodControl implements AutoCloseable {
     /** Long enough for a process to open a new session and to enter its elections again. */
     private static final Duration TO_RECOVER = Duration.ofSeconds(5);
 
+    /** How long a job that the test fires may wait, for example for a lock. */
+    private static final Duration LONGEST_RUN = Duration.ofMinutes(10);
+
     /** Other processes renew their sessions after once to twice this time. The longest TTL is 24 h. */
     private static final Duration RENEWAL = Duration.ofHours(6);
 
     private final Duration ttl;
     private final Naming naming;
+    private final Supplier<Jobs> jobs;
     private final DatabaseFaults faults = new DatabaseFaults();
     private final List<String> theirs = new ArrayList<>();
     private final VirtualTimers timers = new VirtualTimers();
@@ -61,19 +69,22 @@ public final class SynodControl implements AutoCloseable {
     private long renewed;
     private boolean isHarmed;
 
-    private SynodControl(Duration ttl, Naming naming) {
+    private SynodControl(Duration ttl, Naming naming, Supplier<Jobs> jobs) {
         this.ttl = ttl;
         this.naming = naming;
+        this.jobs = jobs;
     }
 
     /** Starts an empty cluster. */
     public static SynodControl begin() {
-        return new SynodControl(TTL, Naming.NONE);
+        return new SynodControl(TTL, Naming.NONE, () -> {
+            throw new IllegalStateException("this test has no application, and so no jobs. Add @SpringBootTest");
+        });
     }
 
     /** Starts an empty cluster for a process whose session has this TTL, and whose names are made so. */
-    static SynodControl begin(Duration ttl, Naming naming) {
-        return new SynodControl(ttl, naming);
+    static SynodControl begin(Duration ttl, Naming naming, Supplier<Jobs> jobs) {
+        return new SynodControl(ttl, naming, jobs);
     }
 
     /** The cluster's client for the process under test. */
@@ -152,6 +163,32 @@ public final class SynodControl implements AutoCloseable {
         } finally {
             known.set(CausalContextHolder.current());
             CausalContextHolder.replace(CausalContext.EMPTY); // the thread belongs to a pool
+        }
+    }
+
+    /**
+     * Runs a job with {@code @OncePerCluster} at once, as {@link Jobs#runNow} does. Returns when the run is over, and
+     * throws what the method throws. The time advances by a millisecond first, so that each call has a firing of its
+     * own, and further while the method waits, for example for a lock.
+     */
+    public void fire(String job) {
+        advance(Duration.ofMillis(1));
+        run(() -> jobs.get().runNow(job));
+    }
+
+    /**
+     * As {@link #fire(String)}, for a firing of the job's schedule that is not after {@link #clock}. It also runs if it
+     * has run before, as with {@link Jobs#forceAgain}.
+     */
+    public void fire(String job, Instant firing) {
+        run(() -> jobs.get().forceAgain(job, firing));
+    }
+
+    private void run(Runnable job) {
+        try {
+            passing(LONGEST_RUN, Executors.callable(job));
+        } catch (Exception e) {
+            ReflectionUtils.rethrowRuntimeException(e);
         }
     }
 

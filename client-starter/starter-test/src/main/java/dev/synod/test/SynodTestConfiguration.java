@@ -2,6 +2,7 @@ package dev.synod.test;
 
 import dev.synod.client.SynodClient;
 import dev.synod.client.Timers;
+import dev.synod.spring.Jobs;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
@@ -32,9 +33,9 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 class SynodTestConfiguration {
 
     @Bean
-    SynodControl synodControl(Environment environment) {
+    SynodControl synodControl(Environment environment, ObjectProvider<Jobs> jobs) {
         var settings = Binder.get(environment).bindOrCreate("synod.client", SynodProperties.class);
-        return SynodControl.begin(settings.ttl(), settings.naming(environment));
+        return SynodControl.begin(settings.ttl(), settings.naming(environment), jobs::getObject);
     }
 
     @Bean

@@ -25,6 +25,8 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Does the transaction of a fenced job commit once for each firing, although its run is repeated? */
 @SynodTest
@@ -94,6 +96,44 @@ class FiringCommitsOnceTest {
 
         assertThat(firings("settled")).hasSize(1);
         assertThat(firings("synod_firing")).isEmpty();
+    }
+
+    @Test
+    void aRunThatFailsAfterItsCommitIsRepeatedWithoutASecondOne() {
+        var firing = synod.clock().instant();
+        work.atTheEnd(() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                throw new IllegalStateException("no mail");
+            }
+        }));
+        assertThatThrownBy(() -> jobs.runNow("settle")).hasMessage("no mail");
+        work.atTheEnd(() -> {});
+
+        jobs.runAgain("settle", firing);
+
+        assertThat(synod.client().run("settle", firing).map(Run::state)).contains(Run.State.succeeded);
+        assertThat(firings("settled")).containsExactly(firing);
+        assertThat(firings("synod_firing")).isEmpty();
+    }
+
+    /** The row of the success has stayed, as if its instance had died before it could delete it. */
+    @Test
+    void aForcedRepetitionCommitsOnceMoreAlsoIfItsReportIsLost() {
+        var firing = synod.clock().instant();
+        jobs.runNow("settle");
+        jdbc.update("insert into synod_firing (job, firing) values ('settle', ?)", firing.toString());
+        work.atTheEnd(synod::cutOff);
+        jobs.forceAgain("settle", firing);
+        work.atTheEnd(() -> {});
+
+        synod.expireSession();
+
+        assertThat(synod.client().run("settle", firing).orElseThrow())
+                .returns(Run.State.succeeded, Run::state)
+                .returns(3, Run::attempt);
+        assertThat(firings("settled")).containsExactly(firing, firing);
+        assertThat(jdbc.update("delete from synod_firing")).isEqualTo(1);
     }
 
     private Instant commitWithoutReport(String job) {

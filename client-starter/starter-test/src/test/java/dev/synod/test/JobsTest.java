@@ -96,6 +96,19 @@ class JobsTest {
     }
 
     @Test
+    void aTestFiresAJobAtOnceAndGetsItsException(SynodControl synod) {
+        var before = synod.clock().instant();
+
+        synod.fire("plain");
+        synod.fire("plain");
+
+        assertThat(work.calls()).containsExactly("plain", "plain");
+        assertThat(synod.clock().instant()).isEqualTo(before.plusMillis(2));
+        assertThatThrownBy(() -> synod.fire("broken")).isInstanceOf(IllegalStateException.class).hasMessage("plain");
+        assertThatThrownBy(() -> synod.fire("plane")).hasMessageContaining("has no job plane. Its jobs are [books");
+    }
+
+    @Test
     void whatRunsOnceIsDoneByAnotherIfItsProcessDied(SynodControl synod) {
         try (var theirs = synod.otherRuns("seed", Instant.EPOCH)) {
             assertThat(theirs.fencingToken()).isPositive();

@@ -91,6 +91,7 @@ class SynodControlTest {
         try (var second = new SessionKeeper(
                 (SynodClient) counting.getProxy(), synod.timers(), synod.executor(), SessionSettings.of("two", TTL))) {
             second.start();
+            synod.advance(Duration.ofSeconds(1));
             var session = second.session();
 
             synod.advance(Duration.ofDays(1));

@@ -2,12 +2,14 @@ package dev.synod.spring;
 
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.SynodException;
+import java.time.Instant;
 
 /**
  * Runs jobs at other times than their schedules say.
  *
  * <pre>{@code
  * jobs.runNow("billing.invoices");
+ * jobs.runAgain("billing.settlement", Instant.parse("2026-03-01T02:00:00Z"));
  * jobs.once("billing.seed-v2", () -> seed());
  * }</pre>
  *
@@ -18,7 +20,8 @@ public interface Jobs {
     /**
      * Runs a job of this application now, in this process, as a run of its own. Its firing is the current time. Returns
      * when the run is over; if the method is {@code void} and has {@code @Async}, at once. Exceptions of the method are
-     * passed on. With {@code @Async}, a refusal is not reported.
+     * passed on, and its {@link OncePerCluster#retries} follow in any process. With {@code @Async}, a refusal is not
+     * reported.
      *
      * @param job the name of the job, as in {@link OncePerCluster#value}
      * @throws IllegalArgumentException if the application has no such job
@@ -27,6 +30,21 @@ public interface Jobs {
      * @throws SynodException if Synod does not answer, or if the job is paused: {@code JOB_PAUSED}
      */
     void runNow(String job);
+
+    /**
+     * Runs a firing that has failed, was skipped, abandoned or missed, as {@link #runNow} runs a new one. The run has
+     * that firing's time.
+     *
+     * @throws IllegalArgumentException if the firing has no run, and is in the future or not in the job's schedule
+     * @throws IllegalStateException if the firing has succeeded, or is so old that the cluster no longer knows
+     */
+    void runAgain(String job, Instant firing);
+
+    /**
+     * As {@link #runAgain}, but also if the firing has succeeded. Its work is then done a second time, also under
+     * {@link Fenced}.
+     */
+    void forceAgain(String job, Instant firing);
 
     /**
      * Runs a task unless it has succeeded under this name, for example at the first start of a new release.

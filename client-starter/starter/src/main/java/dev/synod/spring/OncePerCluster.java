@@ -23,9 +23,9 @@ import java.lang.annotation.Target;
  * firings follow from the expression and its zone. With {@code fixedRate}, they are the multiples of the rate since
  * 1970, whatever the initial delay. {@code fixedDelay} has no such times, so the application does not start with it.
  *
- * <p>If the instance dies during a run, another instance repeats it. A run that throws has failed and is not repeated.
- * If Synod was away at some firings, the newest of them runs when it is back. Nobody makes up for a firing at which no
- * instance was running.
+ * <p>If the instance dies during a run, another instance repeats it. A run that throws has failed, and is repeated as
+ * {@link #retries} says. If Synod was away at some firings, the newest of them runs when it is back. Firings at which
+ * no instance was running are made up as {@link #catchUp} says. Each run has the time of its own firing.
  *
  * <p>If this method itself is {@code @Transactional} and {@link Fenced}, a firing commits once. Its transaction also
  * writes a row into the table {@code synod_firing}. A repeated run finds that row, and succeeds without calling the
@@ -60,4 +60,26 @@ public @interface OncePerCluster {
      * ones with the same guard row from committing.
      */
     boolean overlap() default false;
+
+    /**
+     * Which firings are made up if they have no run, for example because no instance was running: {@code none},
+     * {@code last} for the newest firing, or a duration from 1s to 366d, such as {@code 3d}, for all of that time. May
+     * contain placeholders. Default: none.
+     *
+     * <p>With a duration, they run one after the other, oldest first, and new firings wait for their turn. Firings
+     * during a pause of the job, or before the cluster knew its schedule, are not made up.
+     */
+    String catchUp() default "none";
+
+    /**
+     * How many times a run that has thrown is repeated, 0 to 100, by any instance. Later firings do not wait for a
+     * retry. Default: 0.
+     */
+    int retries() default 0;
+
+    /**
+     * The pause before the first retry, from 1ms to 24h. It doubles with each further one, until it is an hour. May
+     * contain placeholders. Default: 10s.
+     */
+    String retryPause() default "10s";
 }

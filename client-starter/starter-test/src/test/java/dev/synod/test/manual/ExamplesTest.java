@@ -19,10 +19,12 @@ import dev.synod.spring.fence.StaleFencingTokenException;
 import dev.synod.test.SynodControl;
 import dev.synod.test.SynodTest;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -140,8 +142,26 @@ class ExamplesTest {
 
         assertThat(jobs.once("seed-v2", () -> accounts.credit("bank", 1_000))).isFalse();
         assertThat(accounts.balance("bank")).isEqualTo(1_000);
-        assertThat(jdbc.sql("select settled_day from settlement").query(LocalDate.class).list())
-                .containsExactly(LocalDate.ofInstant(synod.clock().instant(), ZoneOffset.UTC).minusDays(1));
+        assertThat(settledDays())
+                .containsOnlyOnce(LocalDate.ofInstant(synod.clock().instant(), ZoneOffset.UTC).minusDays(1));
+    }
+
+    @Test
+    void theSettlementIsForTheDayBeforeItsFiring(SynodControl synod) {
+        synod.fire("settlement", Instant.parse("2025-03-01T01:30:00Z"));
+
+        assertThat(settledDays()).contains(LocalDate.parse("2025-02-28"));
+    }
+
+    @Test
+    void aFiringIsRunAgain(@Autowired Jobs jobs) {
+        jobs.runAgain("settlement", Instant.parse("2025-12-24T01:30:00Z"));
+
+        assertThat(settledDays()).contains(LocalDate.parse("2025-12-23"));
+    }
+
+    private List<@Nullable LocalDate> settledDays() {
+        return jdbc.sql("select settled_day from settlement").query(LocalDate.class).list();
     }
 
     @Test

@@ -20,7 +20,7 @@ class Settlement {
     }
 
     @Scheduled(cron = "0 30 1 * * *", zone = "UTC")
-    @OncePerCluster("settlement")
+    @OncePerCluster(value = "settlement", catchUp = "3d", retries = 5)
     @Transactional
     @Fenced
     public void settle() {

@@ -2,7 +2,7 @@ package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
 import dev.synod.client.Timers;
-import dev.synod.spring.job.AbandonedRuns;
+import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.leader.ElectionRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,16 +25,16 @@ final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationLi
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLifecycle.class);
 
     private final ElectionRegistry registry;
-    private final AbandonedRuns abandonedRuns;
+    private final DueRunWatcher dueRuns;
     private final Timers timers;
     private final SynodProperties settings;
     private volatile boolean isReady;
 
     LeadershipLifecycle(
-            ElectionRegistry registry, AbandonedRuns abandonedRuns, Timers timers, SynodProperties settings) {
+            ElectionRegistry registry, DueRunWatcher dueRuns, Timers timers, SynodProperties settings) {
         super(PHASE);
         this.registry = registry;
-        this.abandonedRuns = abandonedRuns;
+        this.dueRuns = dueRuns;
         this.timers = timers;
         this.settings = settings;
     }
@@ -58,12 +58,12 @@ final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationLi
 
     private void stand() {
         registry.begin();
-        abandonedRuns.start();
+        dueRuns.start();
     }
 
     @Override
     protected void end() {
-        abandonedRuns.stop();
+        dueRuns.stop();
         var late = registry.end(settings.drainTimeout());
         if (!late.isEmpty()) {
             LOG.warn("calls of the leader of {} are still running after {}; the lead is handed over when they end",

@@ -15,7 +15,7 @@ import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.check.AnnotationValidator;
 import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.job.AbandonedRuns;
+import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.job.JobRunner;
 import dev.synod.spring.jpa.EntityManagers;
 import dev.synod.spring.json.ApplicationJson;
@@ -195,13 +195,13 @@ public final class SynodAutoConfiguration {
 
         @Bean
         LeadershipLifecycle synodLeadershipLifecycle(
-                SynodAdvisors advice, AbandonedRuns abandonedRuns, Timers timers, SynodProperties settings) {
-            return new LeadershipLifecycle(advice.elections(), abandonedRuns, timers, settings);
+                SynodAdvisors advice, DueRunWatcher dueRuns, Timers timers, SynodProperties settings) {
+            return new LeadershipLifecycle(advice.elections(), dueRuns, timers, settings);
         }
 
         @Bean
-        AbandonedRuns synodTakeOvers(SynodAdvisors advice, ClientExecutors threads) {
-            return new AbandonedRuns(advice.jobs(), threads.executor());
+        DueRunWatcher synodTakeOvers(SynodAdvisors advice, ClientExecutors threads) {
+            return new DueRunWatcher(advice.jobs(), threads.executor());
         }
 
         /** The clock bean, or else the system clock. The bean is looked up when the clock is first read. */

@@ -241,7 +241,7 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
                     method,
                     "is @OncePerCluster, but is retried from outside. Its run is over after the first failure, so the"
                             + " retries would do nothing",
-                    "Call a @Retryable method of another bean in it.");
+                    "Set retries in @OncePerCluster, or call a @Retryable method of another bean in it.");
         }
     }
 

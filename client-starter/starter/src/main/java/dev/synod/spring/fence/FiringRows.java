@@ -21,7 +21,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * The table {@code synod_firing}: a row for each firing whose transaction has committed, until Synod has confirmed the
- * outcome of its run. A process may die in between. The row then tells the next attempt that the work is done.
+ * success of its run. A process may die in between, or its method may throw after the commit. The row then tells the
+ * next attempt that the work is done.
  *
  * <p>Spec: {@code FiringRows.tla}.
  */
@@ -93,9 +94,12 @@ final class FiringRows {
         return call.proceed();
     }
 
-    /** As text, since databases round and convert times in different ways. */
+    /**
+     * As text, since databases round and convert times in different ways. A forced repetition has a row of its own:
+     * that of the success before it may have stayed.
+     */
     private static String firing(ClaimedRun run) {
-        return run.firing().toString();
+        return run.firing() + (run.round() == 0 ? "" : "#" + run.round());
     }
 
     private boolean exists(ClaimedRun run) {

@@ -1,5 +1,7 @@
 package dev.synod.spring.job;
 
+import dev.synod.api.Run;
+import dev.synod.client.Runs.Basis;
 import dev.synod.client.Runs.Claim;
 import dev.synod.client.Runs.ClaimOptions;
 import dev.synod.spring.Jobs;
@@ -7,15 +9,13 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Runs the application's jobs when it asks for it. */
 public final class JobRunner implements Jobs {
 
     /** The only firing of what runs once. */
     private static final Instant ONCE = Instant.ofEpochMilli(0);
-
-    /** The most that the cluster allows. */
-    static final int MOST_ATTEMPTS = 1_000;
 
     private final OncePerClusterGuardFactory jobs;
 
@@ -25,10 +25,43 @@ public final class JobRunner implements Jobs {
 
     @Override
     public void runNow(String job) {
-        jobs.job(job)
+        named(job).runNow(jobs.context().clock().instant(), new Basis.Due());
+    }
+
+    @Override
+    public void runAgain(String job, Instant firing) {
+        repeat(named(job), firing, run -> {
+            if (run.state() == Run.State.succeeded) {
+                throw new IllegalStateException("the run of " + job + " for " + firing + " has succeeded. To do its"
+                        + " work a second time, call forceAgain");
+            }
+            return new Basis.Repeated(run.fencingToken());
+        });
+    }
+
+    @Override
+    public void forceAgain(String job, Instant firing) {
+        repeat(named(job), firing, run -> new Basis.Forced(run.fencingToken()));
+    }
+
+    private void repeat(ScheduledRunGuard job, Instant firing, Function<Run, Basis> ofStored) {
+        var stored = jobs.context().runs().get().find(job.name(), firing);
+        var now = jobs.context().clock().instant();
+        if (stored.isEmpty() && firing.isAfter(now)) {
+            throw new IllegalArgumentException(
+                    "the firing " + firing + " of " + job.name() + " is in the future: it is " + now);
+        }
+        if (stored.isEmpty() && !job.firings().has(firing)) {
+            throw new IllegalArgumentException(job.name() + " has no run for " + firing
+                    + ", and that is no firing of its schedule, " + job.firings().text());
+        }
+        job.runNow(firing, stored.map(ofStored).orElseGet(Basis.Due::new));
+    }
+
+    private ScheduledRunGuard named(String job) {
+        return jobs.job(job)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "this application has no job " + job + ". Its jobs are " + jobs.names()))
-                .runNow();
+                        "this application has no job " + job + ". Its jobs are " + jobs.names()));
     }
 
     @Override
@@ -36,7 +69,7 @@ public final class JobRunner implements Jobs {
         var context = jobs.context();
         context.running().begin();
         try {
-            var claim = context.runs().get().tryClaim(new ClaimOptions(name, ONCE, MOST_ATTEMPTS, true));
+            var claim = context.runs().get().tryClaim(new ClaimOptions(name, ONCE, JobRules.MOST_ATTEMPTS, true));
             if (claim instanceof Claim.Denied denied) {
                 requireDoneOrAtWork(name, denied);
             }

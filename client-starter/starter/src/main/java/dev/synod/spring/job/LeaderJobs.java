@@ -101,6 +101,7 @@ public final class LeaderJobs implements MethodGuardFactory {
             var runs = new LeaderRuns(name, cron.get(), new JobCall(method, bean), election, jobs.context());
             add(name, new LeaderJob(key, cron, runs.missed()), election);
             guards.put(key, leaders.of(method, target, runs));
+            jobs.add(runs);
         }
     }
 

@@ -4,7 +4,9 @@ import dev.synod.api.ProblemType;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
+import dev.synod.client.Runs.Basis;
 import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.client.SynodException;
 import dev.synod.spring.aop.LeaseSource;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Provides the lead to the calls of a leader's cron method, and records each firing as a run. So the next leader knows
  * whether a firing was missed. The first call after a firing counts as the scheduler's. Other calls only need the lead.
  */
-final class LeaderRuns implements LeaseSource, MissedFiring.Job {
+final class LeaderRuns implements LeaseSource, RunnableJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderRuns.class);
 
@@ -37,10 +39,10 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
     private final MissedFiring missed;
     private final AtomicReference<Instant> lastCall;
 
-    /** The missed firing for which the method is called now. The next call takes it, in any thread. */
-    private final AtomicReference<@Nullable Instant> ordered = new AtomicReference<>();
+    /** The missed or requested run for which the method is called now. The next call takes it, in any thread. */
+    private final AtomicReference<@Nullable Order> ordered = new AtomicReference<>();
 
-    /** The runs of missed firings that are at work. Spring's scheduler does not know of them. */
+    /** The ordered runs that are at work. Spring's scheduler does not know of them. */
     private final AtomicInteger late = new AtomicInteger();
 
     /** What was last logged about a claim that did not succeed. */
@@ -61,8 +63,20 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
         lastCall = new AtomicReference<>(context.clock().instant());
     }
 
+    private record Order(Instant firing, Basis basis) {}
+
     MissedFiring missed() {
         return missed;
+    }
+
+    @Override
+    public String name() {
+        return job;
+    }
+
+    @Override
+    public CatchUp catchUp() {
+        return new CatchUp.None();
     }
 
     @Override
@@ -76,8 +90,9 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
     }
 
     @Override
-    public void takeOver(Instant firing) {
-        if (!ordered.compareAndSet(null, firing)) {
+    public void takeOver(Instant firing, Basis basis) {
+        var order = new Order(firing, basis);
+        if (!ordered.compareAndSet(null, order)) {
             return;
         }
         boolean isHandedOn = false;
@@ -88,7 +103,7 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
             LOG.error("the late run of {} for {} failed", job, firing, e.getTargetException());
         } finally {
             if (!isHandedOn) {
-                ordered.set(null);
+                ordered.compareAndSet(order, null);
             }
         }
     }
@@ -96,7 +111,7 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
     @Override
     public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
         var madeUp = Optional.ofNullable(ordered.getAndSet(null));
-        var firing = madeUp.or(this::firingOfCall);
+        var firing = madeUp.or(() -> firingOfCall().map(due -> new Order(due, new Basis.Due())));
         var lead = election.enter(arguments);
         if (lead.isEmpty() || firing.isEmpty()) {
             return lead;
@@ -120,9 +135,13 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
     }
 
     /** Returns the lease of the call; empty if it must not run. */
-    private Optional<Lease> record(Lease lead, Instant firing, boolean isLate) {
+    private Optional<Lease> record(Lease lead, Order order, boolean isLate) {
+        var firing = order.firing();
         try {
-            var run = context.runs().get().claim(new ClaimOptions(job, firing, 1, !isLate && late.get() == 0));
+            boolean mayOverlap = !isLate && late.get() == 0;
+            var run = context.runs().get()
+                    .tryClaim(new ClaimOptions(job, firing, 1, mayOverlap), ClaimTerms.of(order.basis()))
+                    .granted();
             missed.settle(firing);
             obstacle.set("");
             late.addAndGet(isLate && run.isPresent() ? 1 : 0);
@@ -138,7 +157,9 @@ final class LeaderRuns implements LeaseSource, MissedFiring.Job {
         } catch (SynodException.Unavailable | SynodException.UnknownOutcome away) {
             // If only this process is cut off, the next leader finds no run and makes the firing up.
             tell("does not run until Synod answers", away);
-            missed.note(firing);
+            if (order.basis() instanceof Basis.Due) { // a request stays in the cluster
+                missed.note(firing);
+            }
             return Optional.empty();
         }
     }

@@ -1,6 +1,7 @@
 package dev.synod.spring.job;
 
 import dev.synod.client.Backoff;
+import dev.synod.client.Runs.Basis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,24 +19,14 @@ final class MissedFiring {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Backoff PAUSES = new Backoff(PAUSE, Duration.ofSeconds(8));
 
-    private final Job job;
+    private final RunnableJob job;
     private final ScheduledRunGuard.Context context;
     private final AtomicReference<@Nullable Instant> missed = new AtomicReference<>();
 
-    MissedFiring(Job job, ScheduledRunGuard.Context context) {
+    /** @param job calls {@link #settle} after each claim, unless a later one could succeed */
+    MissedFiring(RunnableJob job, ScheduledRunGuard.Context context) {
         this.job = job;
         this.context = context;
-    }
-
-    /** What has the firings. */
-    interface Job {
-
-        Schedule firings();
-
-        boolean mayRun();
-
-        /** Claims the firing and runs it. Calls {@link #settle} unless a later claim could succeed. */
-        void takeOver(Instant firing);
     }
 
     /** Replaces the missed firing, unless that is as new. */
@@ -72,7 +63,7 @@ final class MissedFiring {
             attemptAfter(PAUSE, firing, 0);
         } else {
             try {
-                job.takeOver(firing);
+                job.takeOver(firing, new Basis.Due());
             } catch (RuntimeException e) {
                 LOG.warn("the missed firing {} could not be made up", firing, e);
             }

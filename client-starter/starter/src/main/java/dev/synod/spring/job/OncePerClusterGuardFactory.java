@@ -39,7 +39,11 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
     private final Map<Target, String> names = new ConcurrentHashMap<>();
     private final Map<BeanMethod, BeanJob> guards = new ConcurrentHashMap<>();
     private final Map<String, BeanJob> byJob = new ConcurrentHashMap<>();
-    private volatile Consumer<ScheduledRunGuard> listener = job -> {};
+
+    /** The jobs whose beans are ready, with those of leaders. */
+    private final Map<String, RunnableJob> runnable = new ConcurrentHashMap<>();
+
+    private volatile Consumer<RunnableJob> listener = job -> {};
 
     public OncePerClusterGuardFactory(ScheduledRunGuard.Context context, AnnotationTexts texts) {
         this.context = context;
@@ -84,9 +88,15 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
     }
 
     /** Calls the listener for each existing and future job, perhaps more than once. It replaces the one before. */
-    void onJob(Consumer<ScheduledRunGuard> next) {
+    void onJob(Consumer<RunnableJob> next) {
         listener = next;
-        byJob.values().forEach(job -> next.accept(job.run()));
+        runnable.values().forEach(next);
+    }
+
+    /** Replaces a job of the same name. */
+    void add(RunnableJob job) {
+        runnable.put(job.name(), job);
+        listener.accept(job);
     }
 
     /** Remembers a bean's name, which may be part of its jobs' names. */
@@ -94,11 +104,11 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         names.putIfAbsent(Target.of(bean), name.startsWith(SCOPED) ? name.substring(SCOPED.length()) : name);
     }
 
-    /** Creates the job of a bean's method. Its abandoned runs are started through the bean's proxy. */
+    /** Creates the job of a bean's method. Runs without a call of the scheduler begin through the bean's proxy. */
     public ScheduledRunGuard calledOn(Method method, Object bean, Class<?> target) {
         var run = job(method, bean, target).run();
         run.calledOn(bean);
-        listener.accept(run);
+        add(run);
         return run;
     }
 
@@ -143,25 +153,14 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
                     "Return nothing, an object, or a CompletableFuture, Mono or Flux that completes when the run is"
                             + " over.");
         }
-        if (annotation.maxAttempts() < 1 || annotation.maxAttempts() > JobRunner.MOST_ATTEMPTS) {
-            throw new MisusedAnnotationException(
-                    method,
-                    "has maxAttempts = " + annotation.maxAttempts(),
-                    "Set it to a number from 1 to " + JobRunner.MOST_ATTEMPTS + ".");
-        }
+        var rules = JobRules.of(annotation, method, texts);
         var bean = names.getOrDefault(key.target(), "");
         var name = annotation.value().isEmpty()
                 ? defaultName(bean, method, ClassUtils.getUserClass(target))
                 : texts.constantName(annotation.value(), method);
         AnnotationTexts.requireNotReserved(name, method);
         var run = new ScheduledRunGuard(
-                new ScheduledRunGuard.Job(
-                        name,
-                        new ScheduleReader(texts).firings(method),
-                        annotation.maxAttempts(),
-                        annotation.overlap()),
-                method,
-                context);
+                new ScheduledRunGuard.Job(name, new ScheduleReader(texts).firings(method), rules), method, context);
         var guard = new InvocationRules(Otherwise.SKIP, "", WhenLost.FENCE_ONLY, ClaimedRun.class)
                 .guard(method, target, run);
         var job = new BeanJob(bean, run, guard);

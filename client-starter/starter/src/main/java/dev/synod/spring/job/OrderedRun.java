@@ -1,5 +1,6 @@
 package dev.synod.spring.job;
 
+import dev.synod.client.Runs.Basis;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.aop.WorkResult;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class OrderedRun {
 
     private final Instant firing;
+    private final Basis basis;
     private final boolean isNow;
 
     private volatile @Nullable Thread caller;
@@ -18,8 +20,9 @@ final class OrderedRun {
             Optional.of("another annotation of the method has skipped the call");
 
     /** @param isNow whether the application waits for it, and gets the exception if it cannot begin */
-    OrderedRun(Instant firing, boolean isNow) {
+    OrderedRun(Instant firing, Basis basis, boolean isNow) {
         this.firing = firing;
+        this.basis = basis;
         this.isNow = isNow;
     }
 
@@ -45,6 +48,10 @@ final class OrderedRun {
 
     Instant firing() {
         return firing;
+    }
+
+    Basis basis() {
+        return basis;
     }
 
     boolean isNow() {

@@ -1,5 +1,6 @@
 package dev.synod.spring.job;
 
+import dev.synod.api.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,6 +31,9 @@ sealed interface Schedule {
 
     /** The schedule with its zone, such as {@code cron 0 0 2 * * * in Europe/Berlin}. Equal texts fire alike. */
     String text();
+
+    /** Whether this time is a firing. */
+    boolean has(Instant time);
 
     /** The time between this firing and the next. */
     Duration period(Instant firing);
@@ -83,24 +87,9 @@ sealed interface Schedule {
         /** One expression, and the zone of its times. */
         record InZone(CronExpression expression, ZoneId zone) {
 
-            private static final Duration STEP = Duration.ofMinutes(1);
-            private static final Duration LONGEST_CHANGE = Duration.ofDays(2);
-
-            /**
-             * The first firing after this time. Where clocks are set back by half an hour, the expression may answer
-             * with the same time again, or with an earlier one: it is asked again for a little later.
-             */
+            /** The first firing after this time. */
             Instant next(Instant after) {
-                for (var from = after; from.isBefore(after.plus(LONGEST_CHANGE)); from = from.plus(STEP)) {
-                    var next = expression.next(from.atZone(zone));
-                    if (next == null) {
-                        return Instant.MAX;
-                    }
-                    if (next.toInstant().isAfter(after)) {
-                        return next.toInstant();
-                    }
-                }
-                return Instant.MAX;
+                return Timetable.next(expression::next, zone, after);
             }
 
             String text() {
@@ -144,6 +133,11 @@ sealed interface Schedule {
         @Override
         public synchronized void restart() {
             last = null;
+        }
+
+        @Override
+        public boolean has(Instant time) {
+            return next(time.minusSeconds(1)).equals(time);
         }
 
         @Override
@@ -257,6 +251,11 @@ sealed interface Schedule {
         }
 
         @Override
+        public boolean has(Instant time) {
+            return newest(time).equals(time);
+        }
+
+        @Override
         public Duration period(Instant firing) {
             return rate;
         }
@@ -304,6 +303,11 @@ sealed interface Schedule {
         }
 
         @Override
+        public boolean has(Instant time) {
+            return Stream.<Schedule>concat(cron.stream(), rates.stream()).anyMatch(one -> one.has(time));
+        }
+
+        @Override
         public Duration period(Instant firing) {
             var shortest = rates.get(0).period(firing);
             return cron.map(expressions -> expressions.period(firing))
@@ -332,6 +336,11 @@ sealed interface Schedule {
         @Override
         public String text() {
             return "disabled";
+        }
+
+        @Override
+        public boolean has(Instant time) {
+            return true;
         }
 
         @Override

@@ -5,14 +5,15 @@ import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Runs;
+import dev.synod.client.Runs.Basis;
 import dev.synod.client.Runs.Claim;
 import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.client.SynodException;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.LeaseSource;
 import dev.synod.spring.aop.MethodGuard;
 import dev.synod.spring.aop.MisusedAnnotationException;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** Claims the firing of each call of a scheduled method. A call does nothing if another process has its firing. */
-public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
+public final class ScheduledRunGuard implements LeaseSource, RunnableJob {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledRunGuard.class);
 
@@ -83,23 +84,8 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
         missed = new MissedFiring(this, context);
     }
 
-    /**
-     * A scheduled job.
-     *
-     * @param maxAttempts for each firing
-     * @param overlap whether a run may begin while another is at work
-     */
-    record Job(String name, Schedule firings, int maxAttempts, boolean overlap) {
-
-        private static final int LONGEST_SCHEDULE = 1_024;
-
-        /** What all instances must agree on. One whose schedule is disabled has no firings that could differ. */
-        Optional<String> schedule() {
-            return firings instanceof Schedule.ByHand
-                    ? Optional.empty()
-                    : Optional.of(KeyNames.shortened(firings.text(), LONGEST_SCHEDULE));
-        }
-    }
+    /** A scheduled job. */
+    record Job(String name, Schedule firings, JobRules rules) {}
 
     /** What all jobs of a process share. */
     public record Context(
@@ -142,6 +128,16 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
     }
 
     @Override
+    public String name() {
+        return job.name();
+    }
+
+    @Override
+    public CatchUp catchUp() {
+        return job.firings() instanceof Schedule.ByHand ? new CatchUp.None() : job.rules().catchUp();
+    }
+
+    @Override
     public Schedule firings() {
         return job.firings();
     }
@@ -152,29 +148,29 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
     }
 
     /**
-     * Claims a firing that was missed or abandoned, and runs it if the claim succeeds. Calls the bean's proxy, so the
-     * method's other annotations apply. Does nothing if the firing still waits for a call.
+     * Calls the bean's proxy, so the method's other annotations apply. Does nothing if the firing still waits for a
+     * call.
      */
     @Override
-    public void takeOver(Instant firing) {
+    public void takeOver(Instant firing, Basis basis) {
         var target = bean;
         if (target == null || ordered.stream().anyMatch(run -> run.firing().equals(firing))) {
             return;
         }
         try {
-            call(new OrderedRun(firing, false), target);
+            call(new OrderedRun(firing, basis, false), target);
         } catch (InvocationTargetException e) {
             LOG.error("the late run of {} for {} failed", job.name(), firing, e.getTargetException());
         }
     }
 
-    /** Runs the method now, or throws: see {@link dev.synod.spring.Jobs#runNow}. */
-    void runNow() {
+    /** Runs the method now for this firing, or throws: see {@link dev.synod.spring.Jobs#runNow}. */
+    void runNow(Instant firing, Basis basis) {
         var target = bean;
         if (target == null) {
             throw new IllegalStateException("the bean of the job " + job.name() + " is not ready yet");
         }
-        var run = new OrderedRun(context.clock().instant(), true);
+        var run = new OrderedRun(firing, basis, true);
         try {
             call(run, target).ifPresent(why -> {
                 throw new LockUnavailableException("of the job " + job.name(), Duration.ZERO, why);
@@ -213,9 +209,27 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
         }
     }
 
-    private Claim claim(Instant firing, Optional<String> schedule) {
-        var options = new ClaimOptions(job.name(), firing, job.maxAttempts(), job.overlap());
-        return context.runs().get().tryClaim(options, schedule);
+    private Claim claim(Instant firing, Basis basis, Optional<String> schedule, boolean overlap) {
+        var options = new ClaimOptions(job.name(), firing, job.rules().maxAttempts(), overlap);
+        return context.runs().get().tryClaim(options, new ClaimTerms(schedule, basis, job.rules().retries()));
+    }
+
+    /** Claims a firing that no caller has chosen. With {@code catchUp}, one of the schedule waits for its turn. */
+    private Claim claimInTurn(Instant firing, Basis basis, boolean overlap) {
+        if (!(basis instanceof Basis.Due)) {
+            return claim(firing, basis, Optional.empty(), overlap);
+        }
+        return catchUp() instanceof CatchUp.Within && hasEarlierDue(firing)
+                ? Claim.Denied.BLOCKED
+                : claim(firing, basis, schedule(), overlap);
+    }
+
+    private boolean hasEarlierDue(Instant firing) {
+        var now = context.clock().instant();
+        return context.runs().get().due(options(), 0, Duration.ZERO).runs().stream()
+                .anyMatch(due -> due.request().isEmpty()
+                        && due.firing().isBefore(firing)
+                        && catchUp().keepsInOrder(due.firing(), now));
     }
 
     @Override
@@ -245,11 +259,19 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
         var now = context.clock().instant();
         var firing = job.firings().at(now);
         var isOver = firing.equals(newest.get());
-        var claimed = isOver ? Optional.<ClaimedRun>empty() : claimIfPossible(firing, missed::note);
+        var claimed = isOver ? Optional.<ClaimedRun>empty() : claimScheduled(firing);
         if (isOver || (claimed.isEmpty() && job.firings().isByHand(firing, now))) {
             tellNothingDone(firing);
         }
         return claimed;
+    }
+
+    private Optional<ClaimedRun> claimScheduled(Instant firing) {
+        var claim = claimIfPossible(firing, new Basis.Due(), job.rules().overlap(), missed::note);
+        if (claim.isPresent()) {
+            newest.accumulateAndGet(firing, (one, other) -> one != null && one.isAfter(other) ? one : other);
+        }
+        return claim.flatMap(Claim::granted);
     }
 
     /** Between two leads, {@code @LeaderOnly} has skipped calls. They must not be made up for: others had the lead. */
@@ -261,9 +283,7 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
     }
 
     private Optional<ClaimedRun> ordered(OrderedRun run) {
-        var claimed = run.isNow()
-                ? claim(run.firing(), Optional.empty()).granted()
-                : claimIfPossible(run.firing(), triedAgain -> {});
+        var claimed = run.isNow() ? claimForCaller(run) : claimLate(run);
         run.begin(claimed);
         if (claimed.isPresent()) {
             begun.add(run);
@@ -271,20 +291,36 @@ public final class ScheduledRunGuard implements LeaseSource, MissedFiring.Job {
         return claimed;
     }
 
+    private Optional<ClaimedRun> claimForCaller(OrderedRun run) {
+        var claim = claim(run.firing(), run.basis(), Optional.empty(), job.rules().overlap());
+        if (claim == Claim.Denied.FORGOTTEN) {
+            throw new IllegalStateException("the cluster no longer knows whether " + job.name() + " has run for "
+                    + run.firing() + ", so that firing cannot run");
+        }
+        return claim.granted();
+    }
+
+    /** Firings that are made up in order never overlap. That keeps the order among all processes. */
+    private Optional<ClaimedRun> claimLate(OrderedRun run) {
+        boolean isInOrder = run.basis() instanceof Basis.Due && catchUp() instanceof CatchUp.Within;
+        return claimIfPossible(run.firing(), run.basis(), job.rules().overlap() && !isInOrder, triedAgain -> {})
+                .flatMap(Claim::granted);
+    }
+
     /**
      * A scheduler can do nothing about a paused job or an absent Synod: this is logged once, not at each firing.
      *
      * @param ifAway gets the firing if Synod does not answer
+     * @return empty if no run of the job can begin
      */
-    private Optional<ClaimedRun> claimIfPossible(Instant firing, Consumer<Instant> ifAway) {
+    private Optional<Claim> claimIfPossible(Instant firing, Basis basis, boolean overlap, Consumer<Instant> ifAway) {
         try {
-            var claim = claim(firing, job.schedule());
+            var claim = claimInTurn(firing, basis, overlap);
             if (claim != Claim.Denied.BLOCKED) {
                 missed.settle(firing);
             }
-            newest.accumulateAndGet(firing, (one, other) -> one != null && one.isAfter(other) ? one : other);
             obstacle.set("");
-            return claim.granted();
+            return Optional.of(claim);
         } catch (SynodException.Refused refused) {
             missed.settle(firing);
             if (refused.type() == ProblemType.NAME_IN_USE) {

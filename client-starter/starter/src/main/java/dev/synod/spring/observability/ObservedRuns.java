@@ -1,7 +1,8 @@
 package dev.synod.spring.observability;
 
+import dev.synod.api.DueRuns;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
+import dev.synod.api.Run;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodException;
@@ -19,23 +20,28 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
     }
 
     @Override
-    public RepeatableRuns repeatable(String job, long position, Duration wait) {
-        return runs.repeatable(job, position, wait);
+    public DueRuns due(JobOptions job, long position, Duration wait) {
+        return runs.due(job, position, wait);
+    }
+
+    @Override
+    public Optional<Run> find(String job, Instant firing) {
+        return runs.find(job, firing);
     }
 
     @Override
     public Claim tryClaim(ClaimOptions claim) {
-        return tryClaim(claim, Optional.empty());
+        return tryClaim(claim, ClaimTerms.of(new Basis.Due()));
     }
 
     @Override
-    public Claim tryClaim(ClaimOptions claim, Optional<String> schedule) {
+    public Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
         var run = observations.begin(observations.of(SynodObservation.RUN).with(SynodKey.JOB, claim.job()));
         var granted = new AtomicReference<Optional<ClaimedRun>>(Optional.empty());
         Claim claimed;
         try {
             claimed = run.within(() -> {
-                var answer = runs.tryClaim(claim, schedule);
+                var answer = runs.tryClaim(claim, terms);
                 granted.set(answer.granted());
                 return answer;
             });
@@ -108,6 +114,11 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
         @Override
         public int attempt() {
             return claimed.attempt();
+        }
+
+        @Override
+        public int round() {
+            return claimed.round();
         }
 
         @Override

@@ -101,6 +101,10 @@ class MisuseTest {
                 of(Unscheduled.class, Unscheduled::new, "with no @Scheduled"),
                 of(Delayed.class, Delayed::new, "fixedDelay"),
                 of(Tireless.class, Tireless::new, "has maxAttempts = 2147483647"),
+                of(Boundless.class, Boundless::new, "has catchUp = 'all'"),
+                of(Ancient.class, Ancient::new, "has catchUp = '400d'"),
+                of(Stubborn.class, Stubborn::new, "has retries = -1"),
+                of(Restless.class, Restless::new, "has retryPause = '0s'"),
                 of(FencedByNothing.class, FencedByNothing::new, "is @Fenced, but nothing checks its token"),
                 of(TellsNothingLater.class, TellsNothingLater::new, "returns nothing, so there is nothing to publish"),
                 of(Completes.class, Completes::new, "returns nothing, so there is nothing to publish"),
@@ -417,6 +421,30 @@ class MisuseTest {
 
     static class Tireless {
         @OncePerCluster(maxAttempts = Integer.MAX_VALUE)
+        @Scheduled(fixedRate = 1_000)
+        public void run() {}
+    }
+
+    static class Boundless {
+        @OncePerCluster(catchUp = "all")
+        @Scheduled(fixedRate = 1_000)
+        public void run() {}
+    }
+
+    static class Ancient {
+        @OncePerCluster(catchUp = "400d")
+        @Scheduled(fixedRate = 1_000)
+        public void run() {}
+    }
+
+    static class Stubborn {
+        @OncePerCluster(retries = -1)
+        @Scheduled(fixedRate = 1_000)
+        public void run() {}
+    }
+
+    static class Restless {
+        @OncePerCluster(retries = 3, retryPause = "0s")
         @Scheduled(fixedRate = 1_000)
         public void run() {}
     }

@@ -3,16 +3,17 @@ package dev.synod.spring.boot;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.DueRun;
+import dev.synod.api.DueRuns;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.client.Runs;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.job.AbandonedRuns;
+import dev.synod.spring.job.DueRunWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -154,7 +155,7 @@ class TakeOversTest {
                 .withBean(Jobs.class, () -> new Jobs(calls, workEnds))
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
                 .run(context -> {
-                    context.getBean(AbandonedRuns.class).start();
+                    context.getBean(DueRunWatcher.class).start();
                     test.run();
                 });
     }
@@ -235,7 +236,8 @@ class TakeOversTest {
         }
 
         @Override
-        public synchronized RepeatableRuns repeatable(String job, long after, Duration wait) {
+        public synchronized DueRuns due(JobOptions options, long after, Duration wait) {
+            var job = options.job();
             if (isForbidden && job.equals("nightly")) {
                 var type = ProblemType.FORBIDDEN;
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
@@ -249,11 +251,14 @@ class TakeOversTest {
             } catch (InterruptedException e) {
                 throw new SynodException.Unavailable("interrupted", e);
             }
-            return new RepeatableRuns(of(job), position);
+            return new DueRuns(of(job), position);
         }
 
-        private List<Run> of(String job) {
-            return runs.stream().filter(run -> run.job().equals(job)).toList();
+        private List<DueRun> of(String job) {
+            return runs.stream()
+                    .filter(run -> run.job().equals(job))
+                    .map(run -> new DueRun(run.firing(), DueRun.Kind.abandoned, Optional.empty(), 0, Optional.of(run)))
+                    .toList();
         }
     }
 }

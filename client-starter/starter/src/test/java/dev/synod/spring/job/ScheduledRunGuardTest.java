@@ -19,7 +19,8 @@ class ScheduledRunGuardTest {
     void aTakeOverIsNotQueuedAgainWhileNoCallHasClaimedIt() throws Exception {
         var job = new Skipped();
         var guard = new ScheduledRunGuard(
-                new ScheduledRunGuard.Job("nightly", new Schedule.ByHand(), 3, false),
+                new ScheduledRunGuard.Job(
+                        "nightly", new Schedule.ByHand(), new JobRules(3, false, new CatchUp.None(), Optional.empty())),
                 Skipped.class.getMethod("nightly"),
                 new ScheduledRunGuard.Context(
                         Optional.<Runs>empty()::orElseThrow, // nothing is claimed
@@ -30,11 +31,11 @@ class ScheduledRunGuardTest {
                         Runnable::run));
         guard.calledOn(job);
 
-        guard.takeOver(Instant.EPOCH);
-        guard.takeOver(Instant.EPOCH);
+        guard.takeOver(Instant.EPOCH, new Runs.Basis.Due());
+        guard.takeOver(Instant.EPOCH, new Runs.Basis.Due());
         assertThat(job.calls).isEqualTo(1);
 
-        guard.takeOver(Instant.EPOCH.plusSeconds(60));
+        guard.takeOver(Instant.EPOCH.plusSeconds(60), new Runs.Basis.Due());
         assertThat(job.calls).isEqualTo(2);
     }
 

@@ -1,8 +1,10 @@
 package dev.synod.spring.job;
 
+import dev.synod.api.DueRun;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.client.Backoff;
+import dev.synod.client.Runs.Basis;
 import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,27 +12,31 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes over runs that other processes of the application have abandoned. For each job, one thread waits at Synod for
- * such runs; all processes try to claim them, and one gets each. Runs that were due more than an hour ago are ignored
- * if two later firings have been due since. A run of the last day may just have been long, so for it this time counts
- * from its abandonment.
+ * Runs the firings that wait for a process: requested, to be retried, missed, or abandoned by another. For each job,
+ * one thread waits at Synod for them; all processes try to claim them, and one gets each.
+ *
+ * <p>An abandoned run is ignored if it began more than an hour ago and two later firings have been due since, unless
+ * {@code catchUp} reaches back to it. A run of the last day may just have been long, so for it this time counts from
+ * its abandonment.
  *
  * <p>A claim can fail, for example because a newer run is in its way. So as long as nobody has claimed the run, it is
  * tried again whenever a run of its job begins or ends. It is also tried after a second, and then less and less often:
  * this process may have had no session.
  */
-public final class AbandonedRuns {
+public final class DueRunWatcher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AbandonedRuns.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DueRunWatcher.class);
     private static final Duration POLL = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Backoff PAUSES = new Backoff(PAUSE, POLL);
     private static final Duration PAUSE_IF_FORBIDDEN = Duration.ofMinutes(1);
+    private static final BinaryOperator<Duration> SHORTER = BinaryOperator.minBy(Duration::compareTo);
 
     /** An older run that is abandoned now probably comes from a restored backup, and was finished long ago. */
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
@@ -46,7 +52,7 @@ public final class AbandonedRuns {
     private boolean isStarted;
 
     /** @param executor waits for the runs and executes them */
-    public AbandonedRuns(OncePerClusterGuardFactory jobs, Executor executor) {
+    public DueRunWatcher(OncePerClusterGuardFactory jobs, Executor executor) {
         this.executor = executor;
         this.jobs = jobs;
         context = jobs.context();
@@ -58,10 +64,13 @@ public final class AbandonedRuns {
         jobs.onJob(this::watch);
     }
 
-    private synchronized void watch(ScheduledRunGuard guard) {
-        if (isStarted && !watches.containsKey(guard.job().name())) {
-            var watch = new Watch(guard);
-            watches.put(guard.job().name(), watch);
+    private synchronized void watch(RunnableJob job) {
+        var known = watches.get(job.name());
+        if (known != null) {
+            known.runnable = job; // of a newer instance of the bean
+        } else if (isStarted) {
+            var watch = new Watch(job);
+            watches.put(job.name(), watch);
             executor.execute(watch);
         }
     }
@@ -76,15 +85,15 @@ public final class AbandonedRuns {
     /** Waits for the runs of one job from one start to the next stop. */
     private final class Watch implements Runnable {
 
-        private final ScheduledRunGuard guard;
         private final String job;
+        private volatile RunnableJob runnable;
         private volatile boolean isStopped;
         private @Nullable Thread thread;
         private boolean hasWarned;
 
-        Watch(ScheduledRunGuard guard) {
-            this.guard = guard;
-            job = guard.job().name();
+        Watch(RunnableJob runnable) {
+            this.runnable = runnable;
+            job = runnable.name();
         }
 
         @Override
@@ -93,7 +102,7 @@ public final class AbandonedRuns {
             try {
                 follow();
             } catch (UnsupportedOperationException unknown) {
-                LOG.debug("the application's own Runs knows no abandoned runs of {}", job);
+                LOG.debug("the application's own Runs knows no due runs of {}", job);
             } catch (RuntimeException | VirtualMachineError unreachable) {
                 if (!isStopped) {
                     followLater(unreachable);
@@ -108,34 +117,41 @@ public final class AbandonedRuns {
             int attempts = 0;
             var wait = POLL;
             while (!isStopped) {
-                var found = context.runs().get().repeatable(job, tried, wait);
-                var recent = found.runs().stream().filter(this::isRecent).toList();
-                if (recent.isEmpty()) {
-                    wait = POLL;
-                } else {
-                    attempts = found.position() == tried ? attempts + 1 : 1;
-                    wait = PAUSES.after(attempts);
-                }
-                // A paused job shows no runs, and its resumption changes none.
-                tried = found.runs().isEmpty() ? 0 : found.position();
-                for (int run = recent.size() - 1; run >= 0 && !isStopped; run--) {
-                    takeOver(recent.get(run).firing());
+                var found = context.runs().get().due(runnable.options(), tried, wait);
+                var ready = found.runs().stream().filter(due -> due.delay().isZero() && isWanted(due)).toList();
+                attempts = ready.isEmpty() ? 0 : found.position() == tried ? attempts + 1 : 1;
+                wait = found.runs().stream()
+                        .map(DueRun::delay)
+                        .filter(delay -> !delay.isZero())
+                        .reduce(attempts == 0 ? POLL : PAUSES.after(attempts), SHORTER);
+                tried = found.position();
+                for (var due : ready) {
+                    if (!isStopped && runnable.mayRun()) {
+                        takeOver(due.firing(), due.request().<Basis>map(Basis.Requested::new).orElse(new Basis.Due()));
+                    }
                 }
             }
         }
 
-        private boolean isRecent(Run run) {
-            var abandoned = run.finishedAt().orElse(run.firing());
-            var worked = Duration.between(run.firing(), abandoned);
-            boolean mayBeLong = !worked.isNegative() && worked.compareTo(LONGEST_RUN) <= 0;
-            return guard.firings().isRecent(mayBeLong ? abandoned : run.firing(), context.clock().instant());
+        private boolean isWanted(DueRun due) {
+            return due.kind() != DueRun.Kind.abandoned
+                    || runnable.catchUp().keepsInOrder(due.firing(), context.clock().instant())
+                    || due.run().filter(this::isRecent).isPresent();
         }
 
-        private void takeOver(Instant firing) {
+        /** Not by its firing: a run that is repeated may be for one of long ago. */
+        private boolean isRecent(Run run) {
+            var abandoned = run.finishedAt().orElse(run.claimedAt());
+            var worked = Duration.between(run.claimedAt(), abandoned);
+            boolean mayBeLong = !worked.isNegative() && worked.compareTo(LONGEST_RUN) <= 0;
+            return runnable.firings().isRecent(mayBeLong ? abandoned : run.claimedAt(), context.clock().instant());
+        }
+
+        private void takeOver(Instant firing, Basis basis) {
             free.acquireUninterruptibly();
             executor.execute(() -> {
                 try {
-                    guard.takeOver(firing);
+                    runnable.takeOver(firing, basis);
                 } catch (RuntimeException e) {
                     LOG.warn("could not take over the run of {} for {}", job, firing, e);
                 } finally {
@@ -149,8 +165,8 @@ public final class AbandonedRuns {
                     failure instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
             if (isForbidden && !hasWarned) {
                 hasWarned = true;
-                LOG.warn("this process may not read the runs of {}, so it does not repeat those of processes that have"
-                        + " died. Give its caller the right jobs:read for this job", job);
+                LOG.warn("this process may not read the runs of {}, so it starts none that are requested, retried,"
+                        + " missed or abandoned. Give its caller the right jobs:read for this job", job);
             }
             var pause = isForbidden ? PAUSE_IF_FORBIDDEN : PAUSE;
             LOG.debug("cannot read the runs of {}, trying again in {}", job, pause, failure);
