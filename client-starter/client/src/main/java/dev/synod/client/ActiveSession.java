@@ -24,6 +24,7 @@ class ActiveSession {
     private final LateRequests late = new LateRequests();
     private final SessionClock clock = new SessionClock();
     private final PublishLanes lanes = new PublishLanes();
+    private final PendingReleases releases = new PendingReleases();
 
     /** The leases, each with the time at which it was added. */
     private final Map<SessionLease, Long> leases = new LinkedHashMap<>();
@@ -97,6 +98,10 @@ class ActiveSession {
 
     PublishLanes lanes() {
         return lanes;
+    }
+
+    PendingReleases releases() {
+        return releases;
     }
 
     boolean isAlive() {

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The threads that send a client's requests: daemons, one for each concurrent request. */
@@ -21,6 +24,15 @@ public final class DaemonExecutor implements Executor, AutoCloseable {
 
     public DaemonExecutor(Timers timers) {
         patient = patient(threads, timers);
+    }
+
+    /** Daemons that end when they have been idle for a second, so that nobody has to close them. */
+    public static Executor onDemand(String name) {
+        return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
+            var thread = new Thread(null, task, name, 0, false);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     /** Runs a task later if no thread can be created now: without its next keep-alive, the session would end. */

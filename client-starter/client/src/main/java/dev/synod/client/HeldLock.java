@@ -19,6 +19,14 @@ public interface HeldLock extends Lease, AutoCloseable {
     @Override
     void close();
 
+    /**
+     * As {@link #close}, but may return before Synod has the release. For a moment, another process can then find the
+     * lock taken; this one cannot.
+     */
+    default void closeInBackground() {
+        close();
+    }
+
     /** Its end time, if it was acquired with {@link LockOptions#keptFor}. It then outlasts the session. */
     default Optional<TimedHold> timed() {
         return Optional.empty();

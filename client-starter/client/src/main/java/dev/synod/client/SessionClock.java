@@ -26,7 +26,8 @@ final class SessionClock {
         });
     }
 
-    private <T> T send(Supplier<T> request) {
+    /** As {@link #release}, with a result. */
+    <T> T send(Supplier<T> request) {
         var ofThread = CausalContextHolder.current();
         if (ofThread.isEmpty() || !knows(ofThread)) {
             return request.get();

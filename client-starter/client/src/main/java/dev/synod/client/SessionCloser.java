@@ -123,6 +123,8 @@ final class SessionCloser {
 
     private void close(boolean isLast) {
         session.end();
+        // The end of the session would free their locks too, but without what their releasers knew.
+        SessionKeeper.removeQuietly(() -> PendingReleases.await(session.releases().all()));
         boolean isReported = report();
         if (!isReported && isLast) {
             warnOfRepeat();

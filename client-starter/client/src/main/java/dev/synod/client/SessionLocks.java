@@ -9,6 +9,7 @@ import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.client.LockOptions.Mode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,18 +71,34 @@ public final class SessionLocks implements Locks {
         if (options.keepFor().isPresent() && !wait.isZero()) {
             throw new IllegalArgumentException("the lock " + lock + " has an end time, so its wait must be zero");
         }
-        return options.keepFor().isPresent()
-                ? timed.tryAcquire(lock, options.keepFor().get())
-                : take(new One(lock, options), wait);
+        var releases = pendingReleases(List.of(lock));
+        if (releases.stream().anyMatch(release -> !release.options().equals(options))) {
+            PendingReleases.await(releases); // another mode may be a conflict
+        }
+        if (options.keepFor().isPresent()) {
+            return timed.tryAcquire(lock, options.keepFor().get());
+        }
+        var held = take(new One(lock, options), wait);
+        if (held.isPresent() || releases.isEmpty()) {
+            return held;
+        }
+        PendingReleases.await(releases); // the request usually follows them, but may have overtaken one
+        return take(new One(lock, options), Duration.ZERO);
+    }
+
+    private List<PendingReleases.Release> pendingReleases(Collection<String> locks) {
+        return keeper.living().map(active -> active.releases().of(locks)).orElse(List.of());
     }
 
     @Override
     public Optional<HeldLock> tryAcquireAll(SortedSet<String> locks, Duration wait) {
+        PendingReleases.await(pendingReleases(locks));
         return take(new Several(List.copyOf(locks)), wait);
     }
 
     @Override
     public boolean isCurrent(String lock, long fencingToken) {
+        PendingReleases.await(pendingReleases(List.of(lock)));
         return client.isCurrent(lock, fencingToken);
     }
 
@@ -361,6 +378,37 @@ public final class SessionLocks implements Locks {
                 active.late().giveUp(hold);
             });
         }
+
+        private void releaseNow() {
+            release().now();
+            quota.giveBack();
+        }
+
+        /** Sends this thread's causal context. If the first try fails, another thread goes on as this one would. */
+        private void beginRelease(One one) {
+            var begun = active.clock().send(() -> client.beginRelease(one.lock, hold));
+            if (begun.isEmpty()) {
+                releaseNow();
+                return;
+            }
+            var known = CausalContextHolder.current();
+            var over = active.releases().begin(one.lock, one.options);
+            var unused = begun.get().whenComplete((isDone, failed) -> {
+                if (failed == null && isDone) {
+                    active.late().giveUp(hold);
+                    quota.giveBack();
+                    over.run();
+                } else {
+                    executor.execute(() -> {
+                        try {
+                            CausalContextHolder.runWith(known, this::releaseNow);
+                        } finally {
+                            over.run();
+                        }
+                    });
+                }
+            });
+        }
     }
 
     private final class Held extends SessionLease implements HeldLock {
@@ -394,11 +442,19 @@ public final class SessionLocks implements Locks {
 
         @Override
         public void close() {
+            close(acquired::releaseNow);
+        }
+
+        @Override
+        public void closeInBackground() {
+            close(acquired.wanted instanceof One one ? () -> acquired.beginRelease(one) : acquired::releaseNow);
+        }
+
+        private void close(Runnable release) {
             if (hasLockDelay() && !session().isAlive()) {
                 session().end(); // before its timer notices that. A release would skip the delay
             } else if (giveBack()) {
-                acquired.release().now();
-                quota.giveBack();
+                release.run();
             } else if (session().isKeptFor(this)) {
                 acquired.release().inBackground(); // Synod may still be away
             }

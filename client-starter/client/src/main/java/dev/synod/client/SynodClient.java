@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -62,6 +63,14 @@ public interface SynodClient {
     Hold acquire(String lock, String hold, HoldRequest request);
 
     void release(String lock, String hold);
+
+    /**
+     * Begins a release, and does not wait. It is tried once: unless the result is true, call {@link #release}. Returns
+     * empty, and does nothing, if this client would save nothing by that.
+     */
+    default Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold) {
+        return Optional.empty();
+    }
 
     /** Releases a hold with an end time, but keeps its lock taken until so long after the grant. */
     void release(String lock, String hold, Duration keepFor);

@@ -27,6 +27,7 @@ import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -36,12 +37,15 @@ import dev.synod.api.event.CursorRequest;
 import dev.synod.api.event.Event;
 import dev.synod.api.event.EventRelation;
 import dev.synod.api.event.PublishRequest;
+import dev.synod.client.Batcher;
 import dev.synod.client.CausalContextHolder;
+import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodException;
 import dev.synod.client.json.ApiRecords;
 import dev.synod.client.json.PlainJson;
 import dev.synod.node.port.Coordinator;
+import dev.synod.service.Deferred;
 import dev.synod.service.ElectionService;
 import dev.synod.service.EventJson;
 import dev.synod.service.EventService;
@@ -72,6 +76,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
 import tools.jackson.core.JacksonException;
@@ -90,6 +95,8 @@ public final class EmbeddedSynodClient implements SynodClient {
     private static final Duration OF_CURSOR = Duration.ofMillis(500);
     private static final Duration OF_BATCH = Duration.ofMillis(100);
 
+    private static final int MOST_RELEASES = 64;
+
     private final ClusterConnection connection;
     private final Repetition repetition;
     private final List<Consumer<FirstPositions>> positions = new CopyOnWriteArrayList<>();
@@ -101,6 +108,12 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final RunService runs;
     private final JobService jobs;
     private final EventService events;
+
+    /** Releases that wait for a moment, so that the next acquire shares their commit. */
+    private final Batcher<Supplier<Deferred<?>>, Deferred<?>> releases = new Batcher<>(
+            all -> all.stream().<Deferred<?>>map(Supplier::get).toList(),
+            Batcher.Limits.usual(release -> 1, MOST_RELEASES),
+            DaemonExecutor.onDemand("synod-batch"));
 
     EmbeddedSynodClient(ClusterConnection connection, Repetition repetition) {
         this.connection = connection;
@@ -246,11 +259,28 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        return waiting(
-                request,
-                request.waitAtMost(),
-                request::withWait,
-                asked -> once(context -> locks.acquire(lock, hold, asked, context).await()));
+        return waiting(request, request.waitAtMost(), request::withWait, asked -> once(context -> {
+            releases.flush();
+            return locks.acquire(lock, hold, asked, context).await();
+        }));
+    }
+
+    /** A cluster in memory releases at once, so that a test sees the lock free when the call has returned. */
+    @Override
+    public Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold) {
+        if (repetition.equals(Repetition.NONE)) {
+            return Optional.empty();
+        }
+        var context = new RequestContext(CausalContextHolder.current(), connection.request());
+        return Optional.of(releases.tell(() -> locks.release(lock, hold, Optional.empty(), context))
+                .thenCompose(EmbeddedSynodClient::succeeds));
+    }
+
+    /** A release has one step, which is short if it has succeeded. */
+    private static CompletableFuture<Boolean> succeeds(Deferred<?> release) {
+        return release instanceof Deferred.Step<?> step
+                ? step.answer().thenApply(answer -> step.isShort().getAsBoolean() && step.await() instanceof Result.Ok)
+                : CompletableFuture.completedFuture(false);
     }
 
     @Override

@@ -79,6 +79,12 @@ public record HoldRequest(
                 Optional.of(DurationText.format(time)));
     }
 
+    /** Returns this request without a wait. If the lock is taken, the hold stays in the queue. */
+    public HoldRequest joiningQueue() {
+        return new HoldRequest(
+                session, ttl, process, mode, permits, lockDelay, Optional.empty(), Optional.of(true), open, keepFor);
+    }
+
     /** Returns this request with another wait, in whole milliseconds. */
     public HoldRequest withWait(Duration wait) {
         var text = Optional.of(DurationText.format(wait));

@@ -312,7 +312,7 @@ public final class NodeClient {
         return new Result.Failed<>(Problems.of(type, detail), applied());
     }
 
-    private Position applied() {
+    public Position applied() {
         return coordinator.applied();
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.client.rest;
 
 import dev.synod.api.BearerToken;
+import dev.synod.api.CommandsRequest;
 import dev.synod.api.host.HostAddresses;
 import dev.synod.api.http.HttpConnection;
 import dev.synod.api.http.HttpConnection.NotConnectedException;
@@ -69,33 +70,48 @@ final class Endpoint {
         breaker = CircuitBreaker.of(address.toString(), SILENCE);
     }
 
+    /** What a request says about the thread that has asked: its causal context and its trace. */
+    record Origin(Optional<String> context, Optional<String> trace) {
+
+        static final Origin NONE = new Origin(Optional.empty(), Optional.empty());
+    }
+
+    /** Call this in the thread that asks. */
+    Origin origin(Optional<String> context) {
+        return new Origin(context, trace.current());
+    }
+
+    HttpAnswer send(ApiRequest request, Optional<String> context) {
+        return send(request, origin(context));
+    }
+
     /**
      * Sends a request once.
      *
      * @throws SynodException.Unavailable if it was not sent
      * @throws SynodException.UnknownOutcome if it may have been sent and no answer came
      */
-    HttpAnswer send(ApiRequest request, Optional<String> context) {
+    HttpAnswer send(ApiRequest request, Origin origin) {
         if (!"https".equalsIgnoreCase(address.getScheme()) || request.isKeepAlive() || connections.hasIdle()) {
-            return send(request, context, () -> {});
+            return send(request, origin, () -> {});
         }
         var turn = handshakes.await(request.timeout());
         try {
-            return send(request, context, turn::end);
+            return send(request, origin, turn::end);
         } finally {
             turn.end(); // after the breaker has seen a failure, so that the others do not each time out too
         }
     }
 
-    private HttpAnswer send(ApiRequest request, Optional<String> context, Runnable connected) {
+    private HttpAnswer send(ApiRequest request, Origin origin, Runnable connected) {
         if (breaker.tryAcquirePermission()) {
             breaker.releasePermission(); // as the only trial, a request that waits would keep all others out
         } else if (!request.isKeepAlive()) { // a keep-alive is not retried, and the session depends on it
             throw new SynodException.Unavailable(address + " did not answer the last requests");
         }
         try {
-            var answer = answered(request, context, connected);
-            isStalled = answer.isNotServing();
+            var answer = answered(request, origin, connected);
+            isStalled = answer.worst().isNotServing();
             breaker.onSuccess(0, TimeUnit.NANOSECONDS);
             return answer;
         } catch (SynodException silent) {
@@ -170,9 +186,9 @@ final class Endpoint {
     }
 
     /** The breaker logs the exceptions, so they must not contain secrets. */
-    private HttpAnswer answered(ApiRequest request, Optional<String> context, Runnable connected) {
+    private HttpAnswer answered(ApiRequest request, Origin origin, Runnable connected) {
         try {
-            return exchange(request, context, connected);
+            return exchange(request, origin, connected);
         } catch (NotConnectedException failed) {
             throw new SynodException.Unavailable(
                     "cannot connect to " + address + tlsReason(failed.reason()), failed.reason());
@@ -196,17 +212,17 @@ final class Endpoint {
         }
     }
 
-    private Request request(ApiRequest request, Optional<String> context) {
+    private Request request(ApiRequest request, Origin origin) {
         var headers = new HashMap<String, String>();
         request.idempotencyKey().ifPresent(key -> headers.put("Idempotency-Key", key));
-        context.ifPresent(known -> headers.put("Synod-Context", known));
-        trace.current().ifPresent(parent -> headers.put("traceparent", parent));
+        origin.context().ifPresent(known -> headers.put("Synod-Context", known));
+        origin.trace().ifPresent(parent -> headers.put("traceparent", parent));
         token.get().ifPresent(known -> headers.put("Authorization", "Bearer " + known.secret()));
         return new Request(request.method().name(), base + request.target(), headers, request.body().orElse(""));
     }
 
-    private HttpAnswer exchange(ApiRequest request, Optional<String> context, Runnable connected) throws IOException {
-        var message = request(request, context);
+    private HttpAnswer exchange(ApiRequest request, Origin origin, Runnable connected) throws IOException {
+        var message = request(request, origin);
         if (request.isKeepAlive()) { // a further one is sent because the node of the others may hang
             keepingAlive.stream().sorted(Comparator.comparingLong(Taken::since)).forEach(connections::leave);
         }
@@ -223,8 +239,12 @@ final class Endpoint {
                     received.header("synod-first-position"),
                     received.header("synod-context"),
                     received.header("retry-after"));
-            noteAnswer(answer, taken);
-            isReusable = !answer.isUnavailable();
+            if (request.path().equals(CommandsRequest.PATH)) {
+                answer = CommandsJson.withCommands(answer);
+            }
+            var worst = answer.worst();
+            noteAnswer(worst, taken);
+            isReusable = !worst.isUnavailable();
             return answer;
         } catch (IOException failed) {
             noteFailure(failed instanceof NotConnectedException unsent ? unsent.reason() : failed, request, taken);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ final class Endpoints {
                     .build());
 
     private final List<Endpoint> endpoints;
+    private final List<CommandSender> senders;
     private final Json json;
     private final Supplier<RequestWindow> newWindow;
 
@@ -62,10 +64,22 @@ final class Endpoints {
 
     private record Kind(String path, boolean mayWait) {}
 
+    /** How one attempt of a request gets to a coordinator. */
+    interface Route {
+
+        Route ALONE = (sender, attempt, context) -> sender.endpoint().send(attempt, context);
+
+        /** With the commands of other threads. */
+        Route TOGETHER = CommandSender::send;
+
+        HttpAnswer send(CommandSender sender, ApiRequest attempt, Optional<String> context);
+    }
+
     Endpoints(RestSettings settings, Json json, Supplier<RequestWindow> newWindow) {
         endpoints = settings.endpoints().stream()
                 .map(address -> new Endpoint(address, settings))
                 .toList();
+        senders = endpoints.stream().map(CommandSender::new).toList();
         this.json = json;
         this.newWindow = newWindow;
     }
@@ -101,11 +115,31 @@ final class Endpoints {
 
     /** @param again returns the request for a retry, from what is left of its wait */
     HttpAnswer settle(ApiRequest request, Function<Duration, ApiRequest> again) {
+        return settle(request, again, Route.ALONE);
+    }
+
+    HttpAnswer settle(ApiRequest request, Function<Duration, ApiRequest> again, Route route) {
         if (request.isKeepAlive()) { // they come regularly, and must not depend on the name service in a failover
             endpoints.forEach(Endpoint::refreshAddresses);
         }
         closeUnusedConnections();
-        return CausalContextHolder.telling(() -> settled(new Rounds(request, again, context())));
+        return CausalContextHolder.telling(() -> settled(new Rounds(request, again, route, context())));
+    }
+
+    /** Sends a command once, to the preferred coordinator, and returns at once. The result says if it has succeeded. */
+    CompletableFuture<Boolean> begin(ApiRequest request, Optional<CommandSender.Follower> follower) {
+        return senders.get(preferred).begin(request, context(), follower).thenApply(answer -> {
+            var success = answer.filter(HttpAnswer::isSuccess);
+            success.flatMap(HttpAnswer::firstPositions).map(this::parsed).ifPresent(positions);
+            return success.isPresent();
+        });
+    }
+
+    /** Takes from a success what it says about the cluster, and what this thread now knows. */
+    HttpAnswer noted(HttpAnswer answer) {
+        answer.firstPositions().map(this::parsed).ifPresent(positions);
+        answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
+        return answer;
     }
 
     private void closeUnusedConnections() {
@@ -118,10 +152,7 @@ final class Endpoints {
 
     private HttpAnswer settled(Rounds round) {
         try {
-            var answer = Retry.decorateSupplier(RETRY, round::inTurn).get();
-            answer.firstPositions().map(this::parsed).ifPresent(positions);
-            answer.context().map(CausalContext::parse).ifPresent(CausalContextHolder::answered);
-            return answer;
+            return noted(Retry.decorateSupplier(RETRY, round::inTurn).get());
         } catch (NotSettledException interrupted) {
             throw (SynodException) interrupted.getCause();
         }
@@ -178,6 +209,7 @@ final class Endpoints {
 
         private final ApiRequest request;
         private final Function<Duration, ApiRequest> again;
+        private final Route route;
         private final Optional<String> context;
         private final long begin = System.nanoTime();
         private boolean isLate;
@@ -193,9 +225,10 @@ final class Endpoints {
         /** The last attempt that may have taken effect. */
         private Optional<SynodException.UnknownOutcome> open = Optional.empty();
 
-        Rounds(ApiRequest request, Function<Duration, ApiRequest> again, Optional<String> context) {
+        Rounds(ApiRequest request, Function<Duration, ApiRequest> again, Route route, Optional<String> context) {
             this.request = request;
             this.again = again;
+            this.route = route;
             this.context = context;
         }
 
@@ -234,7 +267,7 @@ final class Endpoints {
                 int next = (first + i) % endpoints.size();
                 var endpoint = endpoints.get(next);
                 try {
-                    var answer = endpoint.send(attempt(), context);
+                    var answer = route.send(senders.get(next), attempt(), context);
                     if (answer.isSuccess()) {
                         if (i > 0) {
                             preferred = next;

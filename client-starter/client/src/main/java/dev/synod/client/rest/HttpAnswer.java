@@ -1,6 +1,7 @@
 package dev.synod.client.rest;
 
 import dev.synod.api.ProblemType;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -11,6 +12,8 @@ import java.util.OptionalLong;
  * @param firstPositions the header {@code Synod-First-Position}
  * @param context the causal context in its header
  * @param retryAfter in seconds
+ * @param parsed the body as plain JSON, if this answers one of many commands. A success then has no text
+ * @param commands the answers in it, if it answers many commands
  */
 record HttpAnswer(
         int status,
@@ -18,7 +21,33 @@ record HttpAnswer(
         OptionalLong position,
         Optional<String> firstPositions,
         Optional<String> context,
-        Optional<String> retryAfter) {
+        Optional<String> retryAfter,
+        Optional<Object> parsed,
+        List<HttpAnswer> commands) {
+
+    /** An answer as it came. */
+    HttpAnswer(
+            int status,
+            String body,
+            OptionalLong position,
+            Optional<String> firstPositions,
+            Optional<String> context,
+            Optional<String> retryAfter) {
+        this(status, body, position, firstPositions, context, retryAfter, Optional.empty(), List.of());
+    }
+
+    HttpAnswer with(List<HttpAnswer> answers) {
+        return new HttpAnswer(status, body, position, firstPositions, context, retryAfter, parsed, answers);
+    }
+
+    boolean isOfCommand() {
+        return parsed.isPresent();
+    }
+
+    /** The answer that says most about the node: this one, or that of a command which the node could not serve. */
+    HttpAnswer worst() {
+        return commands.stream().filter(HttpAnswer::isUnavailable).findFirst().orElse(this);
+    }
 
     /** Whether Synod itself says that the request succeeded. A proxy may answer 200 too, without asking Synod. */
     boolean isSuccess() {

@@ -22,7 +22,8 @@ final class Json {
 
     <T> T read(HttpAnswer answer, Class<T> type) {
         try {
-            return ApiRecords.read(PlainJson.read(answer.body()), type);
+            var plain = answer.isOfCommand() ? answer.parsed().get() : PlainJson.read(answer.body());
+            return ApiRecords.read(plain, type);
         } catch (JacksonException | IllegalArgumentException quoting) {
             throw invalid(type);
         }

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,6 +67,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     private final Json json = new Json();
     private final RestSettings settings;
     private final Endpoints endpoints;
+    private final HoldRequests holds;
 
     /** The next limit for each topic whose reader is behind. */
     private final Map<String, Integer> largerPages = new ConcurrentHashMap<>();
@@ -77,6 +79,7 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     RestSynodClient(RestSettings settings, Supplier<RequestWindow> windows) {
         this.settings = settings;
         endpoints = new Endpoints(settings, json, windows);
+        holds = new HoldRequests(endpoints, json, settings);
     }
 
     /** Closes the idle connections. A later request makes a new one. */
@@ -143,21 +146,23 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        var path = "/v1/locks/{lock}/holds/{hold}";
-        var answer = endpoints.settle(
-                putRequest(path, request, wait(request.waitAtMost()), lock, hold),
-                left -> putRequest(path, request.withWait(left), left, lock, hold));
-        return json.read(answer, Hold.class);
+        return holds.acquire(lock, hold, request);
     }
 
     @Override
     public void release(String lock, String hold) {
-        delete("/v1/locks/{lock}/holds/{hold}", lock, hold);
+        holds.release(lock, hold);
+    }
+
+    @Override
+    public Optional<CompletableFuture<Boolean>> beginRelease(String lock, String hold) {
+        return Optional.of(holds.beginRelease(lock, hold));
     }
 
     @Override
     public void release(String lock, String hold, Duration keepFor) {
-        delete("/v1/locks/{lock}/holds/{hold}?keepFor={keepFor}", lock, hold, DurationText.format(keepFor));
+        var path = "/v1/locks/{lock}/holds/{hold}?keepFor={keepFor}";
+        command(bare(Method.DELETE, path, Duration.ZERO, lock, hold, DurationText.format(keepFor)));
     }
 
     @Override
@@ -274,27 +279,30 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     @Override
     public List<Event> publish(String topic, List<PublishRequest> events, String idempotencyKey) {
-        var answer = post("/v1/topics/{topic}/events", events, Optional.of(idempotencyKey), topic);
-        return List.of(json.read(answer, Event[].class));
+        return published(postRequest("/v1/topics/{topic}/events", events, Optional.of(idempotencyKey), topic));
     }
 
     @Override
     public List<Event> publishWithTopicKey(String topic, List<PublishRequest> events, String idempotencyKey) {
-        var answer = post("/v1/topics/{topic}/events?keyScope=topic", events, Optional.of(idempotencyKey), topic);
-        return List.of(json.read(answer, Event[].class));
+        var path = "/v1/topics/{topic}/events?keyScope=topic";
+        return published(postRequest(path, events, Optional.of(idempotencyKey), topic));
     }
 
     @Override
     public List<Event> publishInLane(String topic, List<PublishRequest> events, int lane, long number) {
         var path = "/v1/topics/{topic}/events?lane={lane}&number={number}";
-        return List.of(json.read(post(path, events, Optional.empty(), topic, lane, number), Event[].class));
+        return published(postRequest(path, events, Optional.empty(), topic, lane, number));
+    }
+
+    private List<Event> published(ApiRequest request) {
+        return List.of(json.read(command(request), Event[].class));
     }
 
     /** Retries for a short time only: the threads that wait for the batch have database connections. */
     @Override
     public BatchReceipt publishBatch(String topic, BatchRequest batch) {
         var request = postRequest("/v1/topics/{topic}/batches", batch, Optional.empty(), topic);
-        return json.read(endpoints.settle(request.withPatienceAtMost(OF_BATCH)), BatchReceipt.class);
+        return json.read(command(request.withPatienceAtMost(OF_BATCH)), BatchReceipt.class);
     }
 
     /** Asks for more than 100 events only after a page of small ones: an answer is in memory several times. */
@@ -366,6 +374,11 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
 
     private static Duration wait(Optional<String> text) {
         return text.map(DurationText::parse).orElse(Duration.ZERO);
+    }
+
+    /** Sends a request that may share its way with those of other threads. */
+    private HttpAnswer command(ApiRequest request) {
+        return endpoints.settle(request, left -> request, Endpoints.Route.TOGETHER);
     }
 
     private HttpAnswer get(String path, Object... variables) {

@@ -34,7 +34,7 @@ public final class ClusterConcurrencyLimitGuardFactory implements MethodGuardFac
                 name(annotation.name(), method),
                 permits(annotation.limit(), method),
                 context.texts().duration("waitAtMost", annotation.waitAtMost(), method),
-                false,
+                new LockSource.Handling(false, false),
                 context);
         // No parameter receives the permit: a HeldLock is that of @DistributedLock.
         return new InvocationRules(

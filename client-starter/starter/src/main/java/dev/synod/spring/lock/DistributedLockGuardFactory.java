@@ -40,7 +40,9 @@ public final class DistributedLockGuardFactory implements MethodGuardFactory {
         var options = options(annotation, method);
         var wait = context.texts().duration("waitAtMost", annotation.waitAtMost(), method);
         warnOfLostRepeats(method, options.lockDelay(), wait);
-        var source = new LockSource(name, options, wait, RefreshAdvisor.isWanted(method), context);
+        // Without a wait, the next call at another instance could find the lock still taken, and skip its work.
+        var handling = new LockSource.Handling(RefreshAdvisor.isWanted(method), wait.compareTo(Duration.ZERO) > 0);
+        var source = new LockSource(name, options, wait, handling, context);
         return new InvocationRules(annotation.otherwise(), annotation.fallback(), annotation.whenLost(), HeldLock.class)
                 .guard(method, target, source);
     }

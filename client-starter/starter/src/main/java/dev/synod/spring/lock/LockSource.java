@@ -25,20 +25,23 @@ public final class LockSource implements LeaseSource {
     private final NameTemplate name;
     private final LockOptions options;
     private final Duration wait;
-    private final boolean protectsData;
+    private final Handling handling;
     private final Supplier<TransactionalLocks> locks;
     private final RunningCalls running;
     private final Executor threads;
 
-    LockSource(NameTemplate name, LockOptions options, Duration wait, boolean protectsData, Context context) {
+    LockSource(NameTemplate name, LockOptions options, Duration wait, Handling handling, Context context) {
         this.name = name;
         this.options = options;
         this.wait = wait;
-        this.protectsData = protectsData;
+        this.handling = handling;
         locks = () -> context.locks().get().writtenAs(name.toString());
         running = context.running();
         threads = context.threads();
     }
+
+    /** What happens after the grant, and at the release. */
+    record Handling(boolean protectsData, boolean releasesInBackground) {}
 
     /** What all annotations that acquire locks have in common. */
     public record Context(
@@ -50,9 +53,12 @@ public final class LockSource implements LeaseSource {
         running.begin();
         Optional<LockUse> held = Optional.empty();
         try {
-            held = protectsData
+            held = handling.protectsData()
                     ? locks.get().tryAcquireForData(lock, options, wait)
                     : locks.get().tryAcquireForCall(lock, options, wait);
+            if (handling.releasesInBackground()) {
+                held.ifPresent(LockUse::allowBackgroundRelease);
+            }
             return held;
         } catch (SynodException.Refused refused) {
             if (options.mode() == Mode.PERMIT && refused.type() == ProblemType.HOLD_CONFLICT) {

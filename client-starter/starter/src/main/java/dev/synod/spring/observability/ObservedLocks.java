@@ -114,8 +114,17 @@ final class ObservedLocks implements Locks {
 
         @Override
         public void close() {
+            end(held::close);
+        }
+
+        @Override
+        public void closeInBackground() {
+            end(held::closeInBackground);
+        }
+
+        private void end(Runnable release) {
             var outcome = held.isValid() ? SynodOutcome.RELEASED : SynodOutcome.LOST;
-            held.close();
+            release.run();
             hold.end(outcome);
         }
     }

@@ -113,6 +113,11 @@ public final class LockUse implements HeldLock {
         return hold::endWork;
     }
 
+    /** Notes that this user need not wait until Synod has the release. Call it once at most. */
+    public void allowBackgroundRelease() {
+        hold.allowBackground();
+    }
+
     /** Releases it now, although a transaction may be pending. */
     public void release() {
         thread.remove(this);

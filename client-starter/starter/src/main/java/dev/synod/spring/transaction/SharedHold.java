@@ -22,6 +22,9 @@ final class SharedHold {
     private volatile Optional<EarlierReads> earlierReads = Optional.empty();
     private int users = 1;
 
+    /** How many users so far have not said that the release may happen in the background. */
+    private int awaiting = 1;
+
     /** Number of users whose calls have returned, but whose work continues in other threads. */
     private int working;
 
@@ -114,7 +117,13 @@ final class SharedHold {
         }
         held.requireValid();
         users++;
+        awaiting++;
         return true;
+    }
+
+    /** Notes that one user need not wait for the release. It happens in the background if that holds for all. */
+    synchronized void allowBackground() {
+        awaiting--;
     }
 
     synchronized boolean isReleased() {
@@ -132,14 +141,20 @@ final class SharedHold {
 
     /** Removes a user. */
     void leave() {
+        boolean isAwaited;
         synchronized (this) {
             users--;
             if (users > 0) {
                 return;
             }
+            isAwaited = awaiting > 0;
             notifyAll();
         }
         onReleased.accept(this);
-        held.close();
+        if (isAwaited) {
+            held.close();
+        } else {
+            held.closeInBackground();
+        }
     }
 }

@@ -34,7 +34,7 @@ import org.springframework.http.support.Netty4HeadersAdapter;
 import org.springframework.web.util.UriUtils;
 
 /** Turns what Netty has decoded into an {@link RestRequest.Head}, and refuses what this server does not support. */
-final class RequestHeads {
+public final class RequestHeads {
 
     /** Underscores are allowed, because the names of container services often have them. */
     private static final Pattern HOST = Pattern.compile("([\\w.-]*+|\\[[0-9a-fA-F:.]++])(?::[0-9]{0,5})?");
@@ -61,21 +61,43 @@ final class RequestHeads {
         if (!host.matches() || (hosts.isEmpty() && request.protocolVersion().minorVersion() > 0)) {
             throw refused(400);
         }
+        return head(request.method().name(), target, host.group(1), headers(request));
+    }
+
+    /** A command in a request, without its body. If its path is malformed, it has that refusal. */
+    public static RestRequest commandOf(RestRequest whole, String method, String path, HttpHeaders headers) {
+        try {
+            if (!path.startsWith("/")) {
+                throw InvalidRequestException.because("path", "must begin with /v1/");
+            }
+            return whole.command(head(method, target(path), whole.head().host(), headers));
+        } catch (InvalidRequestException malformed) {
+            var refused = whole.command(ofMalformed(method, path, headers));
+            refused.refuse(malformed.problem());
+            return refused;
+        }
+    }
+
+    private static RestRequest.Head head(String method, URI target, String host, HttpHeaders headers) {
         return new RestRequest.Head(
-                request.method().name(),
+                method,
                 target.getRawPath(),
                 Objects.toString(target.getRawQuery(), ""),
                 segments(target.getRawPath()),
                 target.getRawQuery() == null ? Map.of() : parameters(target),
-                host.group(1),
-                headers(request));
+                host,
+                headers);
     }
 
     /** As much of a malformed request as the audit log and the meters need. */
     static RestRequest.Head ofMalformed(HttpRequest request) {
-        var path = request.uri().split("\\?", 2)[0];
+        return ofMalformed(request.method().name(), request.uri(), headers(request));
+    }
+
+    private static RestRequest.Head ofMalformed(String method, String target, HttpHeaders headers) {
+        var path = target.split("\\?", 2)[0];
         var segments = Stream.of(path.split("(;[^/]*)?/", -1)).dropWhile(part -> part.matches("\\.*")).toList();
-        return new RestRequest.Head(request.method().name(), path, "", segments, Map.of(), "", headers(request));
+        return new RestRequest.Head(method, path, "", segments, Map.of(), "", headers);
     }
 
     private static HttpHeaders headers(HttpRequest request) {

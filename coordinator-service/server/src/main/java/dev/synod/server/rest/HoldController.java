@@ -15,6 +15,8 @@ import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
 import dev.synod.service.LockService;
+import dev.synod.service.RequestValidation;
+import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.Result;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ class HoldController {
     @ApiOperation(
             description = "Acquires a lock, or a place in its queue. A repeated request returns the same hold.",
             body = Hold.class,
+            isCommand = true,
             problems = {
                 ProblemType.LOCK_UNAVAILABLE,
                 ProblemType.HOLD_CONFLICT,
@@ -66,10 +69,22 @@ class HoldController {
             @PathVariable String hold,
             @RequestBody HoldRequest body,
             RestRequest request) {
+        if (request.isCommand()) {
+            refuseWait(body);
+        }
         return waits.measure(
                 contexts.knowing(request, LOOK_UP),
                 context -> locks.acquire(lock, hold, body, context),
                 taken -> taken.state() == Hold.State.held);
+    }
+
+    private static void refuseWait(HoldRequest body) {
+        var fields = new RequestValidation();
+        if (!fields.duration("wait", body.waitAtMost(), DurationLimits.WAIT).isZero()) {
+            fields.reject("wait", "would delay the other commands. Send \"queue\":true instead, and if the hold is"
+                    + " waiting, repeat it with its wait in a request of its own");
+        }
+        fields.check();
     }
 
     @GetMapping(produces = MediaTypes.JSON)
@@ -92,6 +107,7 @@ class HoldController {
             description = "Releases a hold, or leaves the queue. Succeeds also if there is no such hold, so that you "
                     + "can send it again. It does not release a hold of several locks: that is in /v1/holds.",
             status = 204,
+            isCommand = true,
             problems = {ProblemType.STALE_FENCING_TOKEN, ProblemType.HOLD_CONFLICT, ProblemType.NOT_UPGRADED})
     Deferred<Result<Result.Done>> release(
             @PathVariable String lock, @PathVariable String hold, RestRequest request) {

@@ -1,5 +1,6 @@
 package dev.synod.server.rest;
 
+import dev.synod.api.CommandsRequest;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.PublishRequest;
@@ -78,6 +79,7 @@ import tools.jackson.databind.type.LogicalType;
     MultiHoldController.class,
     RunController.class,
     JobController.class,
+    CommandController.class,
     ExplanationController.class,
     ClusterApiConfiguration.class,
     EventApiConfiguration.class,
@@ -197,6 +199,7 @@ public class RestConfiguration {
             builder.addMixIn(PublishRequest.class, RawJsonDeserializer.OfEvent.class)
                     .addMixIn(BatchRequest.Item.class, RawJsonDeserializer.OfEvent.class)
                     .addMixIn(BatchRequest.class, BatchItemsDeserializer.OfBatch.class)
+                    .addMixIn(CommandsRequest.Item.class, CommandController.WithRawBody.class)
                     .addModule(module)
                     .enable(
                             DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,

@@ -94,6 +94,30 @@ class AuditTest {
     }
 
     @Test
+    void eachOfManyCommandsNeedsItsOwnRightAndHasItsOwnLine() {
+        var commands = CommandsTest.body(
+                CommandsTest.put("shop.many", "h", "'ttl':'1m'"),
+                CommandsTest.put("till.many", "h", "'ttl':'1m'"),
+                CommandsTest.put("shop.more", "h", "'ttl':'1m','process':'till'"),
+                CommandsTest.delete("shop;many", "h"));
+        var others = CommandsTest.body(CommandsTest.delete("shop.many", "h"));
+
+        var whole = http.send(with(SECRET, json(http.to("/v1/commands"), "POST", commands)));
+        var ofOther = http.send(with(OTHER_SECRET, json(http.to("/v1/commands"), "POST", others)));
+        http.send(json(http.to("/v1/commands"), "POST", others)).is(401);
+
+        assertThat(CommandsTest.statuses(whole)).containsExactly(200, 403, 403, 400);
+        assertThat(CommandsTest.statuses(ofOther)).containsExactly(403);
+        var held = line("/v1/locks/shop.many/holds/h");
+        assertThat(held.path("caller").asString()).isEqualTo("shop");
+        assertThat(held.path("operation").asString()).isEqualTo("locks:acquire");
+        assertThat(held.path("position")).isEqualTo(whole.json().at("/answers/0/position"));
+        assertThat(line("/v1/locks/till.many/holds/h").path("allowed").booleanValue()).isFalse();
+        assertThat(line("/v1/locks/shop;many/holds/h").path("caller").asString()).isEqualTo("shop");
+        assertThat(line("/v1/commands").path("status").intValue()).as("only a refusal has a line").isEqualTo(401);
+    }
+
+    @Test
     void namesWhatIsInTheBody() {
         var locks = "{\"ttl\":\"1m\",\"locks\":[{\"lock\":\"shop.b\"},{\"lock\":\"audit\"}]}";
         http.send(with(SECRET, json(http.to("/v1/holds/both"), "PUT", locks))).is(403);

@@ -85,7 +85,8 @@ class EveryEndpointTest {
     private List<Endpoint> endpoints() {
         var endpoints = new ArrayList<Endpoint>();
         mappings.getHandlerMethods().forEach((mapping, handler) -> {
-            if (handler.hasMethodAnnotation(ApiOperation.class)) {
+            // AuditTest shows that each of many commands needs its own right.
+            if (handler.hasMethodAnnotation(ApiOperation.class) && handler.getBeanType() != CommandController.class) {
                 var allows = Optional.ofNullable(handler.getMethodAnnotation(RequiresRight.class))
                         .orElseThrow(() -> new AssertionError(handler + " has no @Allows"));
                 var type = mapping.getConsumesCondition().getConsumableMediaTypes().stream()

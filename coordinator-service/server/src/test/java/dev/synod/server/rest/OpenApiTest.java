@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Candidate;
 import dev.synod.api.Cluster;
+import dev.synod.api.CommandAnswers;
 import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
 import dev.synod.api.ElectionPage;
@@ -90,6 +91,7 @@ class OpenApiTest {
                     Session.class,
                     SessionPage.class,
                     Hold.class,
+                    CommandAnswers.class,
                     Lock.class,
                     LockPage.class,
                     LongestWaits.class,

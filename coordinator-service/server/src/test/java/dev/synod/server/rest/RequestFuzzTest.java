@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * line, headers, an empty line and a body.
  */
 @RestDoorTest
-final class RequestFuzzTest extends FuzzTarget {
+class RequestFuzzTest extends FuzzTarget {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
@@ -114,7 +114,7 @@ final class RequestFuzzTest extends FuzzTarget {
     }
 
     /** Sends a request to the real endpoints, and looks at what it has left. */
-    private Verdict check(String line, String headers, String body) {
+    final Verdict check(String line, String headers, String body) {
         start();
         var node = new InlineNode();
         coordinator.passTo(node.coordinator());
@@ -127,6 +127,7 @@ final class RequestFuzzTest extends FuzzTarget {
         if (!answer.startsWith("HTTP/1.1 2")) {
             return Verdict.REFUSED;
         }
+        checkSuccess(answer.split("\r\n\r\n", 2)[1]);
         var events = send("GET /v1/topics/t/events", "", "");
         assertThat(events).startsWith("HTTP/1.1 200");
         checkReadable(events);
@@ -134,6 +135,9 @@ final class RequestFuzzTest extends FuzzTarget {
         assertThat(SnapshotCodec.encode(SnapshotCodec.decode(snapshot))).isEqualTo(snapshot);
         return Verdict.READ;
     }
+
+    /** For a target that knows more about its answers. */
+    void checkSuccess(String body) {}
 
     /** Jazzer knows nothing of Spring. */
     private void start() {

@@ -1,6 +1,7 @@
 package dev.synod.server.rest.check;
 
 import dev.synod.coordination.MultiHoldView;
+import dev.synod.server.rest.http.ApiEndpoint;
 import dev.synod.server.rest.http.RequestCheck;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.rest.http.RestResponse;
@@ -59,6 +60,9 @@ final class Audit implements RequestCheck, AutoCloseable {
             return;
         }
         int status = response.status();
+        if (status == 200 && request.endpoint().filter(ApiEndpoint::hasCommands).isPresent()) {
+            return; // each of its commands has a line
+        }
         boolean isStranger = knowsCallers && request.sender().isEmpty();
         // A malformed path is refused before its credentials are read.
         boolean isAllowed = isStranger ? status < 400 : status != 401 && status != 403;

@@ -18,7 +18,8 @@ final class RightsCheck implements RequestCheck {
 
     @Override
     public Verdict check(RestRequest request, RestResponse response) {
-        request.endpoint().ifPresent(endpoint -> authorize(request, endpoint));
+        // Many commands in one request come here again, one by one.
+        request.endpoint().filter(found -> !found.hasCommands()).ifPresent(endpoint -> authorize(request, endpoint));
         return Verdict.PASSED;
     }
 

@@ -109,6 +109,7 @@ class TopicController {
                     + "The answer has the same form. Also accepts CloudEvents 1.0: application/cloudevents+json, or "
                     + "-batch.",
             status = 201,
+            isCommand = true,
             body = Event.class,
             problems = {
                 ProblemType.FORBIDDEN,
@@ -136,6 +137,7 @@ class TopicController {
                     + "Any session can repeat a source's last batch, however late, and gets the same sequences. "
                     + "An earlier number is refused.",
             body = BatchReceipt.class,
+            isCommand = true,
             problems = {
                 ProblemType.FORBIDDEN,
                 ProblemType.NO_SUCH_SESSION,

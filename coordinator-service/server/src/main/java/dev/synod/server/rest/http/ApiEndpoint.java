@@ -97,6 +97,15 @@ public final class ApiEndpoint {
         return handler.getMethod().getReturnType() == Deferred.class;
     }
 
+    /** Whether it returns the commands in its request, each of which is then checked and served. */
+    public boolean hasCommands() {
+        return handler.getMethod().getReturnType() == CommandBatch.class;
+    }
+
+    boolean isCommand() {
+        return operation.isCommand();
+    }
+
     List<String> segments() {
         return segments;
     }
@@ -152,6 +161,9 @@ public final class ApiEndpoint {
     @Nullable Object read(RestRequest request) {
         if (reader.isEmpty()) {
             return null;
+        }
+        if (request.bytes().length > operation.largestBody()) {
+            throw new InvalidRequestException(HttpProblems.tooLarge(operation.largestBody()));
         }
         try {
             var body = request.bytes().length == 0 ? null : read(reader.get(), request);

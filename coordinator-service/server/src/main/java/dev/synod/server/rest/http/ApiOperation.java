@@ -20,6 +20,12 @@ public @interface ApiOperation {
     /** Type of the body on success; {@code Void} if there is none. */
     Class<?> body() default Void.class;
 
+    /** Whether it may be one of many commands in a request. The endpoint must return a {@code Deferred}. */
+    boolean isCommand() default false;
+
+    /** In bytes. */
+    int largestBody() default HttpProblems.LARGEST_BODY;
+
     /** What the cluster must have for an answer. */
     Requirement requires() default Requirement.QUORUM;
 

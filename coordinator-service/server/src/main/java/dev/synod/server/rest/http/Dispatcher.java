@@ -67,6 +67,10 @@ public final class Dispatcher implements RequestHandler {
                 return refuse(request.refusal().get());
             }
             parts.endpoints().find(request).ifPresent(request::setEndpoint);
+            if (request.isCommand() && request.endpoint().filter(ApiEndpoint::isCommand).isEmpty()) {
+                throw InvalidRequestException.because("path", "and method must be those of a command: PUT or DELETE"
+                        + " /v1/locks/{lock}/holds/{hold}, or POST /v1/topics/{topic}/events or /batches");
+            }
             return check(0);
         }
 
@@ -95,10 +99,11 @@ public final class Dispatcher implements RequestHandler {
                 return inThread(() -> new Deferred.Ready<>(pages.serve(request, response).await()));
             }
             var endpoint = request.endpoint().get();
-            if (!endpoint.isDeferred()) {
+            if (!endpoint.isDeferred() && !endpoint.hasCommands()) {
                 return inThread(() -> write(endpoint.call(request), endpoint.status()));
             }
-            return ((Deferred<?>) endpoint.call(request))
+            var begun = endpoint.call(request);
+            return (begun instanceof CommandBatch batch ? batch.serve(Dispatcher.this, response) : (Deferred<?>) begun)
                     .then(value -> unchecked(() -> write(value, endpoint.status())));
         }
 

@@ -38,10 +38,7 @@ public final class HttpProblems {
             case 405 -> of(ProblemType.METHOD_NOT_ALLOWED, "This method is not supported here.");
             case 406 -> of(ProblemType.NOT_ACCEPTABLE, "The answer is not available in a type of the header Accept.");
             case 408 -> invalid(status, "body", "did not arrive in time. Send the request again");
-            case 413 -> Problem.of(
-                    ProblemType.TOO_LARGE,
-                    "The body is larger than " + LARGEST_BODY + " bytes. Send less at once.",
-                    Map.of("limit", LARGEST_BODY));
+            case 413 -> tooLarge(LARGEST_BODY);
             case 414 -> invalid(status, "path", "is too long");
             case 431 -> invalid(status, "headers", "are too many, or too large together");
             case 501 -> invalid(status, "request", "must have no Transfer-Encoding other than chunked");
@@ -51,6 +48,13 @@ public final class HttpProblems {
                     : of(ProblemType.INTERNAL, "An internal error occurred; the instance's log has the details. "
                             + "Repeat the same request to learn the outcome.");
         };
+    }
+
+    static Problem tooLarge(int limit) {
+        return Problem.of(
+                ProblemType.TOO_LARGE,
+                "The body is larger than " + limit + " bytes. Send less at once.",
+                Map.of("limit", limit));
     }
 
     private static Problem of(ProblemType type, String detail) {

@@ -63,10 +63,25 @@ public final class RestRequest {
     private List<String> names = List.of();
     private Optional<Long> givesUpAt = Optional.empty();
     private Runnable atEnd = () -> {};
+    private boolean isCommand;
 
     public RestRequest(Head head, Client client) {
         this.head = head;
         this.client = client;
+    }
+
+    /** One of the many commands in this request. */
+    public RestRequest command(Head ofCommand) {
+        var command = new RestRequest(ofCommand, client);
+        command.isCommand = true;
+        command.sender = sender; // for the audit log, if it is refused before its checks
+        command.givesUpAt = givesUpAt;
+        return command;
+    }
+
+    /** Whether it is one of many commands in a request. The others wait for its answer. */
+    public boolean isCommand() {
+        return isCommand;
     }
 
     public Head head() {

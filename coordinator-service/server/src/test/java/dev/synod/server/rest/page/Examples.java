@@ -5,6 +5,8 @@ import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.Cluster;
+import dev.synod.api.CommandAnswers;
+import dev.synod.api.CommandsRequest;
 import dev.synod.api.DueRun;
 import dev.synod.api.DueRuns;
 import dev.synod.api.Election;
@@ -264,6 +266,8 @@ final class Examples {
                     new OpenSessionRequest(
                             Optional.of("billing-0"), Optional.of("10s"), Optional.of(Map.of("zone", "a")))),
             Map.entry(HoldRequest.class, holdRequest()),
+            Map.entry(CommandsRequest.class, commandsRequest()),
+            Map.entry(CommandAnswers.class, commandAnswers()),
             Map.entry(CandidateRequest.class, candidateRequest()),
             Map.entry(
                     TransferLeadRequest.class,
@@ -278,6 +282,26 @@ final class Examples {
     /** The example of a body. */
     static Optional<Record> of(Class<?> body) {
         return Optional.ofNullable(ALL.get(body));
+    }
+
+    private static CommandsRequest commandsRequest() {
+        Optional<String> none = Optional.empty();
+        return new CommandsRequest(Optional.of(List.of(
+                new CommandsRequest.Item(
+                        Optional.of("DELETE"), Optional.of("/v1/locks/audit/holds/a0"), none, none, none, null),
+                new CommandsRequest.Item(
+                        Optional.of("PUT"),
+                        Optional.of("/v1/locks/ledger/holds/a1"),
+                        none,
+                        none,
+                        none,
+                        Map.of("session", BILLING)))));
+    }
+
+    private static CommandAnswers commandAnswers() {
+        return new CommandAnswers(List.of(
+                new CommandAnswers.Item(204, Optional.of(1076L), Optional.empty(), Optional.empty(), null),
+                new CommandAnswers.Item(200, Optional.of(1077L), Optional.empty(), Optional.empty(), HELD)));
     }
 
     /** The example of a problem: with the fields that its type has. */

@@ -10,7 +10,6 @@ import dev.synod.server.rest.http.ApiOperation;
 import dev.synod.server.rest.http.ApiParameter;
 import dev.synod.server.rest.http.MediaTypes;
 import dev.synod.server.rest.http.OneOrMore;
-import dev.synod.server.security.RequiresRight;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.examples.Example;
 import io.swagger.v3.oas.models.headers.Header;
@@ -226,10 +225,8 @@ final class OperationPage implements GlobalOperationCustomizer {
         problems.add(ProblemType.NOT_CAUGHT_UP);
         problems.add(ProblemType.INTERNAL);
         problems.add(ProblemType.OVERLOADED);
-        if (handler.hasMethodAnnotation(RequiresRight.class)) { // where callers are set
-            problems.add(ProblemType.UNAUTHENTICATED);
-            problems.add(ProblemType.FORBIDDEN);
-        }
+        problems.add(ProblemType.UNAUTHENTICATED); // where callers are set
+        problems.add(ProblemType.FORBIDDEN);
         if (answers.requires() == ApiOperation.Requirement.QUORUM) {
             problems.add(ProblemType.NO_QUORUM);
         }

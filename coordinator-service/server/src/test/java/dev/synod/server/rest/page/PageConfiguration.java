@@ -62,6 +62,7 @@ public class PageConfiguration {
             new Group("Sessions", List.of("sessions")),
             new Group("Jobs", List.of("jobs")),
             new Group("Events", List.of("topics", "events", "stamps")),
+            new Group("Many commands", List.of("commands")),
             new Group("Cluster", List.of("cluster")));
 
     private static final List<String> PARTS =
