@@ -98,6 +98,9 @@ public @interface DistributedLock {
     /**
      * How long a call waits for the lock: a duration such as {@code 500ms} or {@code 5s}. Default: 5 seconds.
      *
+     * <p>With a wait above zero, a call does not wait for its release. Another instance can find the lock taken for a
+     * moment longer; this one cannot.
+     *
      * <p>At most 64 calls of a process are in the cluster's queue of one lock, and fewer if many locks are busy; other
      * processes can overtake the rest. Calls that already have a lock count separately. A process may have 1,000 holds
      * in all, including those in queues; the last 100 are for such calls. Without a free hold, or if Synod does not

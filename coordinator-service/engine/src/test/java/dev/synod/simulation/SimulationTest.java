@@ -2,6 +2,7 @@ package dev.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Marks;
 import dev.synod.simulation.world.Plan;
 import dev.synod.testreport.Jvm;
@@ -52,6 +53,13 @@ class SimulationTest {
         System.out.println(runs + " runs reached " + marks);
         assertThat(marks.neverReached()).as("never reached in " + runs + " runs").isEmpty();
         assertThat(unknown).as("searches for a linear order given up").isZero();
+    }
+
+    @Test
+    void noLawIsBrokenIfCommandsShareRequests() {
+        Report report = run(12);
+        assertUnbroken(report);
+        assertThat(report.marks().of(Mark.BATCH_ANSWERED)).isPositive();
     }
 
     @Test

@@ -19,11 +19,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class HandOvers {
 
-    /** After this time, a thread waits at the cluster. The hold before it may have been broken, or have expired. */
-    private static final Duration LONGEST_WAIT = Duration.ofMillis(100);
-
-    private static final long SHARED_FOR_NANOS = Duration.ofSeconds(1).toNanos();
-
     /** A session has fewer holds. But those that it loses are never released. */
     private static final int MOST_LOCKS = 2_000;
 
@@ -35,6 +30,20 @@ final class HandOvers {
 
     /** The locks that other processes want too, each with the time until which that counts. */
     private final Map<String, Long> sharedUntil = new HashMap<>();
+
+    private final Duration longestWait;
+    private final Duration sharedFor;
+
+    /**
+     * Creates it for one client.
+     *
+     * @param longestWait after this, a thread waits at the cluster: the hold before it may have been broken
+     * @param sharedFor how long a lock counts as wanted by another process
+     */
+    HandOvers(Duration longestWait, Duration sharedFor) {
+        this.longestWait = longestWait;
+        this.sharedFor = sharedFor;
+    }
 
     private static final class Place {
 
@@ -98,7 +107,7 @@ final class HandOvers {
         }
         try {
             try {
-                return follower.answer().get(Math.min(left.toNanos(), LONGEST_WAIT.toNanos()), TimeUnit.NANOSECONDS);
+                return follower.answer().get(Math.min(left.toNanos(), longestWait.toNanos()), TimeUnit.NANOSECONDS);
             } catch (TimeoutException late) {
                 // A request of the caller's own could overtake the follower, which would cancel the end of its wait.
                 return endWait(place.get()) ? Optional.empty() : follower.answer().get();
@@ -115,7 +124,7 @@ final class HandOvers {
         var line = places.getOrDefault(queued.lock(), Map.of());
         var place = line.get(queued.hold());
         if (queued.inQueue() > (place == null ? 0 : Math.max(place.others, line.size() - 1))) {
-            sharedUntil.put(queued.lock(), System.nanoTime() + SHARED_FOR_NANOS);
+            sharedUntil.put(queued.lock(), System.nanoTime() + sharedFor.toNanos());
         }
         if (place == null) {
             return Optional.empty();

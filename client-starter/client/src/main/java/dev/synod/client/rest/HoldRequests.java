@@ -23,7 +23,7 @@ final class HoldRequests {
     private final Endpoints endpoints;
     private final Json json;
     private final RestSettings settings;
-    private final HandOvers handOvers = new HandOvers();
+    private final HandOvers handOvers = new HandOvers(Duration.ofMillis(100), Duration.ofSeconds(1));
 
     HoldRequests(Endpoints endpoints, Json json, RestSettings settings) {
         this.endpoints = endpoints;

@@ -4,7 +4,8 @@
  * <p>Door: {@link Synod}, {@link RestSynodClient}. Imports: {@code client}, {@code client.json}, {@code api},
  * Jackson, Resilience4j.
  *
- * <p>Read first: {@link RestSynodClient}, then {@code Endpoints}, the retries.
+ * <p>Read first: {@link RestSynodClient}, then {@code Endpoints}, the retries, and {@code CommandSender}, the
+ * requests that threads share.
  */
 @NullMarked
 package dev.synod.client.rest;

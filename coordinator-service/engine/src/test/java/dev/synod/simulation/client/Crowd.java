@@ -55,7 +55,25 @@ public final class Crowd {
     }
 
     private Client.Activity habit(Client client) {
+        if (Door.batches(client.world()) && client.chance().happens(0.3)) {
+            return done -> inThreads(client, done);
+        }
         return client.chance().happens(0.5) ? ofOneThing(client) : ofManyThings(client);
+    }
+
+    /** Three threads of one process, whose commands share requests. */
+    private static void inThreads(Client client, Runnable done) {
+        Chance chance = client.chance();
+        List<Client.Activity> threads = List.of(
+                LockUser.drawn(client, LOCKS[chance.below(2)]),
+                LockUser.drawn(client, LOCKS[2 + chance.below(2)]),
+                new PublishUser(client, chance.pick(TOPICS)));
+        int[] running = {threads.size()};
+        threads.forEach(thread -> thread.begin(() -> {
+            if (--running[0] == 0) {
+                done.run();
+            }
+        }));
     }
 
     /** What concerns one lock or one election, or the session itself. */

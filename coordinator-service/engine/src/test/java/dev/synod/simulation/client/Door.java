@@ -3,12 +3,16 @@ package dev.synod.simulation.client;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
 import dev.synod.simulation.history.History;
+import dev.synod.simulation.history.Operation.Question;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.EventQueue;
 import dev.synod.simulation.world.Host;
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +26,11 @@ final class Door {
     /** On top of twice what the request allows, since a node's clock may run at half the right rate. */
     private static final long GRACE = 1_500_000_000L;
 
+    /** How long a batch without an answer delays the next, as in the starter. */
+    private static final long HOLD_BACK = 10_000_000L;
+
+    private final List<Call<?>> pending = new ArrayList<>();
+    private Optional<Batch> underWay = Optional.empty();
     private final World world;
     private final History history;
     private final int client;
@@ -40,9 +49,63 @@ final class Door {
         loss = 0;
     }
 
+    /** Whether commands that a client gives while others are under way travel together. They do in 1 run of 7. */
+    static boolean batches(World world) {
+        return List.of(7L, 12L).contains(world.scene().seed() % 14);
+    }
+
     /** Asks, and tells {@code then} exactly once. */
     <T> void ask(Host machine, Request<T> request, Consumer<Reply<T>> then) {
-        new Call<>(machine, request, then).leave();
+        var call = new Call<>(machine, request, then);
+        call.begin();
+        if (batches(world) && request.query().question() instanceof Question.Does) {
+            pending.add(call);
+            queue().in(0, this::sendPending);
+        } else {
+            travels(call::arrive);
+        }
+    }
+
+    private void sendPending() {
+        if (underWay.isPresent() || pending.isEmpty()) {
+            return;
+        }
+        var machine = pending.getFirst().machine;
+        var batch = new Batch(pending.stream().filter(call -> call.machine.equals(machine)).toList());
+        pending.removeAll(batch.calls);
+        underWay = Optional.of(batch);
+        batch.calls.forEach(call -> call.wayBack = batch::answered);
+        travels(() -> batch.calls.forEach(Call::arrive));
+        queue().in(HOLD_BACK, batch::end);
+    }
+
+    /** Many commands in one request: they arrive in one instant, and their answers return or get lost together. */
+    private final class Batch {
+
+        private final List<Call<?>> calls;
+        private final List<Runnable> answers = new ArrayList<>();
+
+        Batch(List<Call<?>> calls) {
+            this.calls = calls;
+        }
+
+        void answered(Runnable telling) {
+            answers.add(telling);
+            if (answers.size() == calls.size()) {
+                travels(() -> {
+                    if (calls.size() > 1) {
+                        world.marks().reached(Mark.BATCH_ANSWERED);
+                    }
+                    List.copyOf(answers).forEach(Runnable::run);
+                    end();
+                });
+            }
+        }
+
+        void end() {
+            underWay = underWay.filter(other -> !other.equals(this));
+            sendPending();
+        }
     }
 
     private final class Call<T> {
@@ -50,6 +113,7 @@ final class Door {
         private final Host machine;
         private final Request<T> request;
         private final Consumer<Reply<T>> then;
+        private Consumer<Runnable> wayBack = Door.this::travels;
         private boolean answered;
         private long stoodBefore;
         private long arrivedAt;
@@ -61,17 +125,16 @@ final class Door {
             this.then = then;
         }
 
-        void leave() {
+        void begin() {
             world.transcript().note(client, () -> "client " + client + " asks " + machine.id() + ": "
                     + request.query().question());
             queue().in(2 * request.within().toNanos() + 2 * GRACE, () -> tell(new Reply.Silence<>()));
-            travels(this::arrive);
         }
 
         private void arrive() {
             Coordinator door = machine.door().orElse(null);
             if (door == null) {
-                travels(() -> tell(new Reply.Refused<>()));
+                wayBack.accept(() -> tell(new Reply.Refused<>()));
                 return;
             }
             History.Asked<T> asked = history.asked(client, machine.id(), request.query());
@@ -80,7 +143,7 @@ final class Door {
             stoodBefore = machine.stoodStill();
             machine.whenDead(() -> {
                 if (!answered) {
-                    travels(() -> tell(new Reply.Silence<>()));
+                    wayBack.accept(() -> tell(new Reply.Silence<>()));
                 }
             });
             CompletableFuture<Answer<T>> future = request.call().apply(door);
@@ -104,7 +167,7 @@ final class Door {
                 world.marks().reached(Mark.UNKNOWN_BY_INSTALL);
             }
             asked.answer(answer);
-            travels(() -> tell(new Reply.Told<>(answer)));
+            wayBack.accept(() -> tell(new Reply.Told<>(answer)));
         }
 
         private void mustBeAnswered(int life) {

@@ -90,6 +90,7 @@ public enum Mark {
     RUN_STALE,
     RUN_TAKEN_OVER,
     RETRIED,
+    BATCH_ANSWERED,
     FOLLOWED,
     SENT_ELSEWHERE,
     SNAPSHOT_SENT,
