@@ -109,7 +109,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final JobService jobs;
     private final EventService events;
 
-    /** Releases that wait for a moment, so that the next acquire shares their commit. */
+    /** Releases that wait for a moment, so that the next acquire shares their row of the log. */
     private final Batcher<Supplier<Deferred<?>>, Deferred<?>> releases = new Batcher<>(
             all -> all.stream().<Deferred<?>>map(Supplier::get).toList(),
             Batcher.Limits.usual(release -> 1, MOST_RELEASES),

@@ -51,7 +51,7 @@ final class HoldRequests {
     }
 
     void release(String lock, String hold) {
-        var request = request(Method.DELETE, lock, hold, Optional.empty(), Duration.ZERO);
+        var request = request(lock, hold, Optional.empty(), Duration.ZERO);
         var next = handOvers.leave(lock, hold);
         endpoints.settle(request, left -> request, (sender, attempt, context) -> {
             try {
@@ -64,7 +64,7 @@ final class HoldRequests {
 
     /** Tries once, in another thread. The result says whether Synod has confirmed it. */
     CompletableFuture<Boolean> beginRelease(String lock, String hold) {
-        var request = request(Method.DELETE, lock, hold, Optional.empty(), Duration.ZERO);
+        var request = request(lock, hold, Optional.empty(), Duration.ZERO);
         var next = handOvers.leave(lock, hold);
         return CompletableFuture.completedFuture(request) // so that any failure ends the follower's wait
                 .thenCompose(same -> endpoints.begin(same, next))
@@ -76,9 +76,10 @@ final class HoldRequests {
         next.ifPresent(follower -> follower.answer().complete(Optional.empty()));
     }
 
-    private ApiRequest request(Method method, String lock, String hold, Optional<HoldRequest> body, Duration wait) {
+    /** Without a body, it is a release. */
+    private ApiRequest request(String lock, String hold, Optional<HoldRequest> body, Duration wait) {
         return new ApiRequest(
-                method,
+                body.isPresent() ? Method.PUT : Method.DELETE,
                 PATH,
                 List.of(lock, hold),
                 body.map(json::text),
@@ -109,7 +110,7 @@ final class HoldRequests {
         }
 
         private ApiRequest put(HoldRequest asked, Duration waits) {
-            return request(Method.PUT, lock, hold, Optional.of(asked), waits);
+            return request(lock, hold, Optional.of(asked), waits);
         }
 
         private ApiRequest waiting(Duration left) {

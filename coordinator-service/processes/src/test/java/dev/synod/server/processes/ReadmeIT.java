@@ -42,7 +42,7 @@ class ReadmeIT {
                     answer = typed(line, cluster);
                 }
             }
-            assertThat(compared).hasSize(5);
+            assertThat(compared).hasSize(6);
             for (var line : curls(Readme.page("docs/monitoring.md").commands())) {
                 assertThat(typed(line, cluster)).isNotBlank();
             }

@@ -143,8 +143,9 @@ class CommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "GET /v1/cluster/stream", "POST /v1/commands", "POST /v1/sessions", "GET /actuator/health", "DELETE /v1/locks/a",
-        "DELETE /v1/locks/a%2Fb/holds/c", "DELETE v1/locks/a/holds/b", "DELETE /v1/locks/a/holds/b?typo=1", "PUT /%"
+        "GET /v1/cluster/stream", "POST /v1/commands", "POST /v1/sessions", "GET /actuator/health", "PUT /%",
+        "DELETE /v1/locks/a", "DELETE /v1/locks/a%2Fb/holds/c", "DELETE v1/locks/a/holds/b",
+        "DELETE /v1/locks/a/holds/b?typo=1"
     })
     void whatIsNoValidCommandIsRefusedAlone(String line) {
         var parts = line.split(" ", 2);
