@@ -9,7 +9,6 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.util.function.ThrowingConsumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -79,7 +78,6 @@ public final class Benchmark implements Callable<Integer> {
             return USAGE;
         }
         try (var site = new Site()) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> ThrowingConsumer.of(Site::close).accept(site)));
             var servers = new Servers(site);
             var all = rows(new Comparisons(servers));
             var names = Stream.concat(

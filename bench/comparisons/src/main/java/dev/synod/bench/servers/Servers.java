@@ -102,7 +102,7 @@ public final class Servers {
         System.err.println("starting PostgreSQL");
         long startedAt = System.nanoTime();
         var directory = site.file("postgres");
-        var server = site.keep(EmbeddedPostgres.builder()
+        var server = site.keepServer(EmbeddedPostgres.builder()
                 .setDataDirectory(directory)
                 .setPort(site.freePort())
                 .setPGStartupWait(Duration.ofMinutes(1))

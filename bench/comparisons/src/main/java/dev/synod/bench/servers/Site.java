@@ -27,22 +27,31 @@ public final class Site implements Closeable {
     /** Not in the directory for temporary files: that may be in memory, where a sync does nothing. */
     private final Path directory = Files.createTempDirectory(Files.createDirectories(TARGET), "run-");
 
-    private final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
+    private final Deque<AutoCloseable> clients = new ConcurrentLinkedDeque<>();
+    private final Deque<AutoCloseable> servers = new ConcurrentLinkedDeque<>();
     private final List<ServerGroup> groups = new ArrayList<>();
 
     /** Below the ports that the kernel gives to outgoing connections. */
     private int nextPort = ThreadLocalRandom.current().nextInt(20_000, 30_000);
 
-    public Site() throws IOException {}
+    /** A signal stops only the servers. It has often reached them too, and clients would then wait for them. */
+    public Site() throws IOException {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::removeServers));
+    }
 
     Path file(String name) {
         return directory.resolve(name);
     }
 
-    /** Closes the resource at the end, before all that was opened earlier. */
-    public <T extends AutoCloseable> T keep(T resource) {
-        open.push(resource);
-        return resource;
+    /** Closes a client at the end, before the servers. */
+    public <T extends AutoCloseable> T keep(T client) {
+        clients.push(client);
+        return client;
+    }
+
+    <T extends AutoCloseable> T keepServer(T server) {
+        servers.push(server);
+        return server;
     }
 
     int freePort() {
@@ -64,7 +73,7 @@ public final class Site implements Closeable {
         for (var command : commands) {
             command.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
             var process = command.start();
-            keep(() -> process.destroyForcibly().onExit().join());
+            keepServer(() -> process.destroyForcibly().onExit().join());
             processes.add(process.toHandle());
         }
         while (true) {
@@ -115,7 +124,17 @@ public final class Site implements Closeable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public void close() {
+        closeAll(clients);
+        removeServers();
+    }
+
+    private synchronized void removeServers() {
+        closeAll(servers);
+        FileSystemUtils.deleteRecursively(directory.toFile());
+    }
+
+    private static void closeAll(Deque<AutoCloseable> open) {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
@@ -123,6 +142,5 @@ public final class Site implements Closeable {
                 System.err.println("cannot close all: " + failed);
             }
         }
-        FileSystemUtils.deleteRecursively(directory);
     }
 }

@@ -59,12 +59,12 @@ public final class EventTransactions {
             super(jdbc);
         }
 
-        @CausalEvent(topic = "${spring.application.name}.unread", key = "account:#{#result.account}")
+        @CausalEvent(topic = "${spring.application.name}.unread", type = "Deposited", key = "#{#result.account}")
         public Deposited toNobody(Deposited event) {
             return event;
         }
 
-        @CausalEvent(topic = "${spring.application.name}.deposits", key = "account:#{#result.account}")
+        @CausalEvent(topic = "${spring.application.name}.deposits", type = "Deposited", key = "#{#result.account}")
         public Deposited toListener(Deposited event) {
             return event;
         }
