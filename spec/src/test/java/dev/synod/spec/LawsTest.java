@@ -33,6 +33,8 @@ class LawsTest {
             "NO_OVERLAP",
             "NOTHING_WHILE_PAUSED",
             "NOTHING_AFTER_THE_END");
+    private static final List<String> REPEATED_RUNS =
+            List.of("AGAIN_ONLY_ON_REQUEST", "SUCCESS_NEEDS_FORCE", "REQUEST_USED_ONCE", "RETRIES");
     private static final List<String> NAMES = List.of("ONE_VALUE", "REFUSED_FOR_CAUSE");
     private static final List<String> FIRING_ROWS = List.of("ONE_COMMIT", "SUCCESS_IS_COMMITTED");
     private static final List<String> OUTBOX =
@@ -71,6 +73,7 @@ class LawsTest {
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
+                        laws("RepeatedRuns", "MCRepeatedRuns", REPEATED_RUNS),
                         laws("Names", "MCNames", NAMES),
                         laws("FiringRows", "MCFiringRows", FIRING_ROWS),
                         laws("Outbox", "MCOutbox", OUTBOX),
@@ -101,6 +104,7 @@ class LawsTest {
                         PARTITIONS,
                         MANY_LOCKS,
                         RUNS,
+                        REPEATED_RUNS,
                         NAMES,
                         OUTBOX,
                         CLOCKS,

@@ -15,8 +15,8 @@ public enum StateInvariant implements Invariant {
     ONE_LEADER("an election has at most one leader"),
     /** One decree grants a hold all of its locks. Before that, and after the release, it has none of them. */
     ALL_OR_NONE("a hold of several locks has all of them by one decree, or none"),
-    /** After each decree, a firing of a job has at most one runner, and none once it is finished. */
-    ONE_RUN("a firing of a job has at most one runner at a time, and none once it is finished"),
+    /** After each decree, a firing of a job has at most one runner, and once it is finished only on request. */
+    ONE_RUN("a firing of a job has at most one runner at a time, and once it is finished only on request"),
     /** The events of a topic are numbered from 1 in the order of decrees, without a gap. */
     SEQUENCE_GAPLESS("the events of a topic are numbered without a gap"),
 

@@ -24,7 +24,7 @@ import java.util.Optional;
  * Decides when a firing runs again, or out of its turn. A person's wish and a retry both become a request, which one
  * claim uses up. A claim that names no request never repeats a finished run, however late it comes.
  *
- * <p>Spec: {@code Runs.tla}, {@code Request}, {@code Cancel} and {@code ClaimAgain}.
+ * <p>Spec: {@code RepeatedRuns.tla}.
  *
  * @param mostWaiting how many requests of one job may wait. Their runs are not forgotten
  */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Stores the requests for runs that wait, and for each stored run the attempts before it. {@link RunTable} decides.
  *
- * <p>Spec: {@code Runs.tla}, {@code waiting}.
+ * <p>Spec: {@code RepeatedRuns.tla}, {@code waiting}.
  */
 final class RunRequests implements StateSection {
 
