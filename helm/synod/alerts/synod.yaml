@@ -119,6 +119,47 @@ groups:
             Check whether the archive's database is up and has free space; a file stops at synod.archive.min-free-space.
             Events wait in the cluster. If too many wait, the cluster refuses new events until the archive has
             caught up.
+      # A node that is behind takes runs for missed, so these believe the node that reports least.
+      - alert: SynodJobOverdue
+        expr: min by (namespace, job, name) (synod_job_overdue_seconds) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Job {{ $labels.name }} has not run for a firing {{ $value | humanizeDuration }} ago, nor since.
+          description: >-
+            synod why job {{ $labels.name }} says why. Start an instance of its application. If the job was removed on
+            purpose, run synod jobs forget {{ $labels.name }}.
+      - alert: SynodJobMissed
+        expr: min by (namespace, job, name) (synod_job_missed_firings) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Job {{ $labels.name }} has missed {{ $value }} of its recent firings.
+          description: >-
+            synod jobs {{ $labels.name }} lists them with their causes, and synod jobs run --firing makes one up. The
+            setting catchUp of @OncePerCluster does that by itself.
+      - alert: SynodJobFailed
+        expr: min by (namespace, job, name) (synod_job_failed) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: The newest run of job {{ $labels.name }} has failed for good, or has no result.
+          description: >-
+            synod why job {{ $labels.name }} shows the error. When its cause is gone, repeat the firing with synod jobs
+            run --firing.
+      - alert: SynodLockWaitLong
+        expr: min by (namespace, job) (synod_locks_longest_wait_seconds) > 300
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A request has waited for a lock for {{ $value | humanizeDuration }}.
+          description: >-
+            The first page of Synod's dashboard shows the longest waits, and synod why lock shows who is in the way. If
+            the holder hangs, take the lock from it with synod locks break.
       - alert: SynodListenerStuck
         expr: max by (namespace, job, topic, consumer) (synod_cursor_failing) == 1
         for: 10m

@@ -116,6 +116,46 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 8m
         exp_samples: [{labels: '{alertname="SynodArchiveLags"}', value: 1}]
+  - name: SynodJobOverdue
+    interval: 30s
+    input_series:
+      - {series: 'synod_job_overdue_seconds{job="synod", instance="a", name="settlement"}', values: 0x3 60+30x10}
+      - {series: 'synod_job_overdue_seconds{job="synod", instance="a", name="mail"}', values: 0x14}
+      - {series: 'synod_job_overdue_seconds{job="synod", instance="behind", name="mail"}', values: 60+30x14}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="SynodJobOverdue", name="settlement"}', value: 1}]
+  - name: SynodJobMissed
+    interval: 30s
+    input_series:
+      - {series: 'synod_job_missed_firings{job="synod", instance="a", name="settlement"}', values: 0x3 3x10}
+      - {series: 'synod_job_missed_firings{job="synod", instance="a", name="made-up"}', values: 0x3 3 1 0x8}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="SynodJobMissed", name="settlement"}', value: 1}]
+  - name: SynodJobFailed
+    interval: 30s
+    input_series:
+      - {series: 'synod_job_failed{job="synod", instance="a", name="settlement"}', values: 0x3 1x10}
+      - {series: 'synod_job_failed{job="synod", instance="a", name="mail"}', values: 0x3 1 0x9}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="SynodJobFailed", name="settlement"}', value: 1}]
+  - name: SynodLockWaitLong
+    interval: 30s
+    input_series:
+      - {series: 'synod_locks_longest_wait_seconds{job="synod", instance="a"}', values: 0+30x20}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 6m}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m30s
+        exp_samples: [{labels: '{alertname="SynodLockWaitLong"}', value: 1}]
   - name: SynodListenerStuck
     interval: 30s
     input_series:

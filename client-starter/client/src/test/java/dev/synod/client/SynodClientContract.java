@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Candidate;
 import dev.synod.api.ClaimRequest;
+import dev.synod.api.DueRun;
 import dev.synod.api.Election;
+import dev.synod.api.Firing;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.Job;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.Session;
+import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import java.time.Duration;
@@ -385,6 +389,24 @@ public abstract class SynodClientContract extends EventsContract {
 
             finish(run.fencingToken(), "skipped");
             assertThat(client().claim(job, FIRING.plusSeconds(1), next).state()).isEqualTo(Run.State.claimed);
+        }
+
+        @Test
+        void aFailedRunIsRequestedAgainAndKeepsItsHistory() {
+            assertThat(client().job(job)).isEmpty();
+            var failed = finish(claim(session("a")).fencingToken(), "failed");
+
+            var request = client().requestRun(job, StartRunRequest.of(FIRING));
+
+            var due = client().dueRuns(job, Optional.of("last"), 0, Duration.ofSeconds(30)).runs();
+            assertThat(due).map(DueRun::request).containsExactly(Optional.of(request.position()));
+            assertThat(client().job(job).map(Job::waiting)).contains(1);
+            var claim = new ClaimRequest(Optional.of(session("b")), Optional.empty(), Optional.empty());
+            var again = client().claim(job, FIRING, claim.forRequest(request.position()));
+            assertThat(client().firings(job, Optional.of(FIRING.plusSeconds(1)), 5).firings())
+                    .containsExactly(new Firing(
+                            FIRING, Firing.State.claimed, Optional.of(again), List.of(failed), Optional.empty(),
+                            Optional.empty(), Optional.of(request)));
         }
 
         @Test

@@ -5,6 +5,7 @@ import dev.synod.coordination.name.Position;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A job with all that tells what became of its firings.
@@ -44,6 +45,16 @@ public record JobHistory(
     /** Returns whether the state has anything of this job. */
     public boolean exists() {
         return job.runs() > 0 || job.pause().isPresent() || schedule.isPresent();
+    }
+
+    /** Returns it with one more time in which the job could not run. */
+    public JobHistory with(ScheduleView.Gap gap) {
+        var longer = schedule.map(known -> new ScheduleView(
+                known.text(),
+                known.position(),
+                known.since(),
+                Stream.concat(known.gaps().stream(), Stream.of(gap)).toList()));
+        return new JobHistory(job, longer, instances, forgottenThrough, runs, attempts, lastSuccess, waiting, changed);
     }
 
     public Optional<RequestView> waiting(Instant firing) {

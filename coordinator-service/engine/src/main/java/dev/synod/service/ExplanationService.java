@@ -11,6 +11,7 @@ import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.explanation.ElectionFacts;
 import dev.synod.service.explanation.ElectionReasons;
 import dev.synod.service.explanation.InstanceReasons;
+import dev.synod.service.explanation.JobClock;
 import dev.synod.service.explanation.JobFacts;
 import dev.synod.service.explanation.JobReasons;
 import dev.synod.service.explanation.LockFacts;
@@ -20,7 +21,6 @@ import dev.synod.service.explanation.PartitionReasons;
 import dev.synod.service.explanation.Viewer;
 import dev.synod.service.explanation.WaitFacts;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,10 +31,10 @@ import java.util.function.Function;
 public final class ExplanationService {
 
     private final NodeClient node;
-    private final InstantSource clock;
+    private final JobClock clock;
 
     /** @param clock for how long something has lasted */
-    public ExplanationService(NodeClient node, InstantSource clock) {
+    public ExplanationService(NodeClient node, JobClock clock) {
         this.node = node;
         this.clock = clock;
     }
@@ -69,7 +69,7 @@ public final class ExplanationService {
     /**
      * Explains why a job did not run, or how its run ended.
      *
-     * @param firing if empty, the newest run, or why there is none
+     * @param firing if empty, the firing since which the job is overdue, or else the newest run
      */
     public Result<Explanation> job(
             String job, Optional<String> firing, Viewer.ReadAccess access, RequestContext request) {
@@ -77,7 +77,7 @@ public final class ExplanationService {
         var name = fields.read("job", job, JobName::new);
         var due = firing.flatMap(text -> fields.read("firing", text, RequestValidation::instant));
         return explain(fields, request, state -> JobFacts.of(state, name.orElseThrow(), due), facts ->
-                JobReasons.explain(facts, viewer(access)));
+                JobReasons.explain(facts, clock.calendar(facts.seenFrom(node.status())), viewer(access)));
     }
 
     /**

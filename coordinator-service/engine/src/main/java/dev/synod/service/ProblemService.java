@@ -8,9 +8,10 @@ import dev.synod.paxos.NodeId;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.explanation.ApplicationFacts;
 import dev.synod.service.explanation.ApplicationProblems;
+import dev.synod.service.explanation.JobClock;
+import dev.synod.service.explanation.JobProblems;
 import dev.synod.service.explanation.NodeProblems;
 import dev.synod.service.explanation.Viewer;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class ProblemService {
 
     private final NodeClient node;
-    private final InstantSource clock;
+    private final JobClock clock;
     private final Supplier<SortedMap<NodeId, NodeRelease>> releases;
     private final List<Source> others;
 
@@ -32,7 +33,7 @@ public final class ProblemService {
      */
     public ProblemService(
             NodeClient node,
-            InstantSource clock,
+            JobClock clock,
             Supplier<SortedMap<NodeId, NodeRelease>> releases,
             List<Source> others) {
         this.node = node;
@@ -55,12 +56,18 @@ public final class ProblemService {
         Result<ProblemList> listed = node.show(
                 Consistency.LOCAL,
                 state -> ApplicationFacts.of(state, silent),
-                (facts, position) -> new Result.Ok<>(list(ApplicationProblems.of(facts, viewer)), position),
+                (facts, position) -> new Result.Ok<>(list(ofApplications(facts, viewer)), position),
                 request);
         if (listed instanceof Result.Failed<ProblemList> failed && isOwnProblem(failed)) {
             return new Result.Ok<>(list(List.of()), failed.position().orElseThrow());
         }
         return listed;
+    }
+
+    private List<Item> ofApplications(ApplicationFacts facts, Viewer viewer) {
+        return Stream.of(ApplicationProblems.of(facts, viewer), JobProblems.of(facts.jobs(), clock, viewer))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Whether nobody can read this node's state now, for a reason that its own problems name. */

@@ -14,6 +14,7 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.ProblemList;
 import dev.synod.api.Run;
+import dev.synod.api.UseNamesRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.name.SessionId;
@@ -22,7 +23,9 @@ import dev.synod.paxos.FeatureLevel;
 import dev.synod.paxos.NodeId;
 import dev.synod.service.ElectionService;
 import dev.synod.service.ExplanationService;
+import dev.synod.service.JobService;
 import dev.synod.service.LockService;
+import dev.synod.service.NameService;
 import dev.synod.service.NodeClient;
 import dev.synod.service.ProblemService;
 import dev.synod.service.RequestContext;
@@ -88,6 +91,10 @@ final class People {
         return new RunService(client(), this::now);
     }
 
+    JobService jobs() {
+        return new JobService(client(), JobClocks.of(this::now));
+    }
+
     SessionService sessions() {
         return new SessionService(client());
     }
@@ -146,6 +153,11 @@ final class People {
         done(elections().enter(election, process(session), body, request));
     }
 
+    void declare(String job, String schedule, String session) {
+        var use = new UseNamesRequest.Use(Optional.of("schedule"), Optional.of(job), Optional.of(schedule));
+        var unused = new NameService(client()).use(session, new UseNamesRequest(Optional.of(List.of(use))), request);
+    }
+
     Run claim(String job, Instant firing, String session) {
         var body = new ClaimRequest(Optional.of(session), NONE, Optional.of(2));
         return done(runs().claim(job, firing.toString(), body, request));
@@ -159,7 +171,7 @@ final class People {
     // ---- what they ask
 
     ExplanationService explanations(Node node) {
-        return new ExplanationService(new NodeClient(node), this::now);
+        return new ExplanationService(new NodeClient(node), JobClocks.of(this::now));
     }
 
     void endAsOperator(String session) {
@@ -182,7 +194,7 @@ final class People {
     }
 
     List<ProblemList.Item> problems(Node node, ReadAccess access) {
-        var service = new ProblemService(new NodeClient(node), this::now, this::connected, List.of());
+        var service = new ProblemService(new NodeClient(node), JobClocks.of(this::now), this::connected, List.of());
         return done(service.problems(access, request)).problems();
     }
 

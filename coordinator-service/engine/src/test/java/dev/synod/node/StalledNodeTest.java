@@ -16,7 +16,6 @@ import dev.synod.service.RequestContext;
 import dev.synod.service.Result;
 import dev.synod.service.explanation.Viewer.ReadAccess;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +88,7 @@ class StalledNodeTest {
 
     @Test
     void itsOnlyProblemNamesTheDisk() {
-        var service = new ProblemService(new NodeClient(node), InstantSource.system(), TreeMap::new, List.of());
+        var service = new ProblemService(new NodeClient(node), JobClocks.MACHINE, TreeMap::new, List.of());
         var request = new RequestContext(CausalContext.EMPTY, new TableWaiter(new Table(1), () -> {}));
 
         var unused = duringASync(() -> {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.HoldName;
+import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
@@ -181,6 +184,29 @@ class ReplicaTest {
         pass(Duration.ofMillis(100));
 
         assertThat(value(granted)).isPresent();
+    }
+
+    /** Nobody has ended the last session, so the next instance comes while that is still open. */
+    @Test
+    void aSilentLogMeansThatAJobHadNoInstance() {
+        var job = new JobName("bill");
+        var uses = List.of(new NameUse(NameUse.Kind.SCHEDULE, job.text(), "every PT1M"));
+        var session = open(one);
+        submit(one, new Command.UseNames(session, uses));
+        pass(TTL.dividedBy(3));
+        renew(one, session);
+        one.crash();
+        other.crash();
+        pass(Duration.ofMinutes(3));
+
+        var next = start(settings);
+        submit(next, new Command.UseNames(open(next), uses));
+
+        var history = answer(next.replica().read(state -> state.history(job, Optional.empty(), 1), WITHIN));
+        assertThat(history.schedule().orElseThrow().gaps()).singleElement().satisfies(gap -> {
+            assertThat(gap.cause()).isEqualTo(ScheduleView.Cause.NO_INSTANCE);
+            assertThat(Duration.between(gap.from(), gap.until()).toMinutes()).isEqualTo(3);
+        });
     }
 
     @Test

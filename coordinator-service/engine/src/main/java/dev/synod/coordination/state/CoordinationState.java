@@ -438,6 +438,11 @@ public final class CoordinationState {
         return runs.history(job, before, limit);
     }
 
+    /** Returns the wall-clock time of the last decree that had one. */
+    public Instant wallTime() {
+        return wall;
+    }
+
     /** Returns {@link JobHistory#changed}. */
     public Position historyChanged(JobName job) {
         return runs.changed(job);

@@ -1,7 +1,7 @@
 package dev.synod.service.explanation;
 
 import dev.synod.coordination.CursorView;
-import dev.synod.coordination.JobView;
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView.Share;
 import dev.synod.coordination.NameUse;
@@ -23,7 +23,7 @@ import java.util.List;
 public record ApplicationFacts(
         WaitGraph waits,
         List<Occupied> awaited,
-        List<JobView> jobs,
+        List<JobHistory> jobs,
         List<EndingSession> silent,
         TopicUsage topics,
         List<NameUse.Conflict> names,
@@ -51,7 +51,7 @@ public record ApplicationFacts(
         return new ApplicationFacts(
                 waits,
                 state.unavailable(awaited).locks(),
-                state.jobs("", "", MOST),
+                JobCalendar.histories(state),
                 ending,
                 state.topicUsage(),
                 state.nameConflicts(MOST),

@@ -4,17 +4,14 @@ import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
 import dev.synod.api.Subject;
 import dev.synod.coordination.HoldView;
-import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome.LocksUnavailable.Occupied;
-import dev.synod.coordination.PauseView;
-import dev.synod.coordination.RunView;
 import dev.synod.coordination.TopicUsage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds problems in what applications do: long holds, circles of waits, jobs that do not run, too many topics. */
+/** Finds problems in what applications do: long holds, circles of waits, too many topics. */
 public final class ApplicationProblems {
 
     /** A lock that others wait for should not be held for longer. */
@@ -36,12 +33,6 @@ public final class ApplicationProblems {
         facts.silent().stream()
                 .filter(ends -> viewer.about(ends.session().id()).isPresent())
                 .forEach(ends -> found.add(ending(ends, viewer)));
-        facts.jobs().stream()
-                .filter(job -> viewer.mayRead(Subject.Kind.job, job.name().text()))
-                .forEach(job -> job.pause()
-                        .map(pause -> paused(pause, viewer))
-                        .or(() -> job.newest().flatMap(run -> ended(job, run, viewer)))
-                        .ifPresent(found::add));
         found.addAll(NameProblems.of(facts.names(), viewer));
         found.addAll(CursorProblems.of(facts.behind(), facts.hasArchive(), viewer));
         if (100L * facts.topics().topics() >= (long) MANY_TOPICS * facts.topics().limit()) {
@@ -104,42 +95,5 @@ public final class ApplicationProblems {
                         + TimeText.counted(session.candidacies().size(), "place") + " in elections.",
                 Optional.of("Check whether its process still runs, and whether it reaches the cluster."),
                 viewer.about(session.id()));
-    }
-
-    private static Item paused(PauseView pause, Viewer viewer) {
-        return job(
-                pause.job().text(),
-                "job-paused",
-                "Job " + pause.job() + " has been paused for " + viewer.since(pause.at()) + ", by " + pause.by() + ": "
-                        + pause.reason() + ".",
-                Remedies.resume(pause.job()));
-    }
-
-    private static Optional<Item> ended(JobView job, RunView run, Viewer viewer) {
-        var which = "The newest run of job " + job.name() + ", for " + viewer.at(run.firing()) + ", ";
-        return switch (run.state()) {
-            case RunView.State.Finished(var verdict, var detail, var position, var at)
-                    when verdict == RunView.Verdict.FAILED -> Optional.of(job(
-                            job.name().text(),
-                            "job-failed",
-                            which + "failed at " + run.runner() + detail.map(text -> ": " + text).orElse("") + ".",
-                            "Read the log of " + run.runner() + "."));
-            case RunView.State.Abandoned abandoned -> Optional.of(job(
-                    job.name().text(),
-                    "job-abandoned",
-                    which + "has no result: " + run.runner() + " lost its session or gave up before reporting one.",
-                    "Find out why: synod why job " + job.name()));
-            case RunView.State.Finished finished -> Optional.empty();
-            case RunView.State.Claimed claimed -> Optional.empty();
-        };
-    }
-
-    private static Item job(String name, String code, String text, String remedy) {
-        return new Item(
-                code,
-                Severity.warning,
-                text,
-                Optional.of(remedy),
-                Optional.of(new Subject(Subject.Kind.job, name)));
     }
 }

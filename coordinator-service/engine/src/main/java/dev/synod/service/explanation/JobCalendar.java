@@ -3,6 +3,7 @@ package dev.synod.service.explanation;
 import dev.synod.api.Firing;
 import dev.synod.api.Timetable;
 import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.ScheduleView.Cause;
@@ -65,6 +66,11 @@ public final class JobCalendar {
                 .toList();
     }
 
+    /** Returns all jobs: the state has a thousand with runs, and as many with a schedule. */
+    public static List<JobHistory> histories(CoordinationState state) {
+        return histories(state, "", "", 3_000);
+    }
+
     public JobHistory history() {
         return history;
     }
@@ -75,6 +81,25 @@ public final class JobCalendar {
 
     public Optional<RunView> run(Instant firing) {
         return Optional.ofNullable(runs.get(firing));
+    }
+
+    /** Returns the run of the newest firing that is not in progress. */
+    public Optional<RunView> lastEnded() {
+        return history.runs().stream().filter(run -> run.endedAt().isPresent()).findFirst();
+    }
+
+    /** Returns that run if it has failed or has no result, unless it is to run again or the job is paused. */
+    public Optional<RunView> failure() {
+        return lastEnded()
+                .filter(run -> !(run.state() instanceof RunView.State.Finished end)
+                        || end.verdict() == RunView.Verdict.FAILED)
+                .filter(run -> history.job().pause().isEmpty())
+                .filter(run -> history.waiting(run.firing()).filter(this::isInTime).isEmpty());
+    }
+
+    /** A request that no instance takes must not hide the failure for long. */
+    private boolean isInTime(RequestView request) {
+        return request.notBefore().plus(MOST_GRACE).isAfter(now);
     }
 
     public Optional<Instant> next() {

@@ -1,43 +1,35 @@
 package dev.synod.service.explanation;
 
-import dev.synod.coordination.JobView;
-import dev.synod.coordination.PauseView;
-import dev.synod.coordination.RunView;
+import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.port.NodeStatus;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * What the replicated state knows of a job and one of its firings.
  *
- * @param firing the firing that the question is about; empty for the newest run
- * @param run the run of that firing; empty if nobody has claimed it, or if it is no longer stored
- * @param mayBeForgotten whether the firing may have had a run that is no longer stored
- * @param runs the newest runs, newest firing first
+ * @param history with all stored runs
+ * @param firing the firing that the question is about; empty for the job as it is now
+ * @param lastDecree the wall-clock time of the newest decree
  */
-public record JobFacts(
-        JobName name,
-        Optional<PauseView> pause,
-        Optional<Instant> firing,
-        Optional<RunView> run,
-        boolean mayBeForgotten,
-        List<RunView> runs,
-        ClusterNews news) {
-
-    private static final int MOST_RUNS = 1_000;
+public record JobFacts(JobHistory history, Optional<Instant> firing, Instant lastDecree, ClusterNews news) {
 
     /** Runs on the node's event loop. */
     public static JobFacts of(CoordinationState state, JobName name, Optional<Instant> firing) {
-        var runs = state.runs(name, Optional.empty(), MOST_RUNS);
-        var run = firing.isPresent() ? state.run(name, firing.get()) : runs.stream().findFirst();
-        var pause = state.jobs(name.text(), "", 1).stream()
-                .filter(job -> job.name().equals(name))
-                .findFirst()
-                .flatMap(JobView::pause);
-        boolean mayBeForgotten = firing.filter(due -> state.mayHaveForgottenRun(name, due)).isPresent();
-        var news = ClusterNews.of(state, "synod.runs", name.text());
-        return new JobFacts(name, pause, firing, run, mayBeForgotten, runs, news);
+        return new JobFacts(
+                state.history(name, Optional.empty(), Integer.MAX_VALUE),
+                firing,
+                state.wallTime(),
+                ClusterNews.of(state, "synod.runs", name.text()));
+    }
+
+    /** Returns the history with the outage that lasts now, which the state can note only when it is over. */
+    public JobHistory seenFrom(Optional<NodeStatus> node) {
+        return node.filter(status -> !status.ready() && !InstanceReasons.hasPresident(status)).isPresent()
+                ? history.with(new ScheduleView.Gap(ScheduleView.Cause.NO_MAJORITY, lastDecree, Instant.MAX))
+                : history;
     }
 }

@@ -4,8 +4,12 @@ import dev.synod.api.Explanation;
 import dev.synod.api.Explanation.Reason;
 import dev.synod.api.Subject;
 import dev.synod.coordination.EventContent;
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.PauseView;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
+import dev.synod.coordination.ScheduleView;
+import dev.synod.coordination.ScheduleView.Gap;
 import dev.synod.coordination.StampedEvent;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,31 +23,67 @@ public final class JobReasons {
             "Check that an instance of the application runs and has a session, and that the job's schedule is due.";
 
     private final JobFacts facts;
+    private final JobCalendar calendar;
+    private final JobHistory history;
     private final Viewer viewer;
     private final List<Reason> reasons = new ArrayList<>();
 
-    private JobReasons(JobFacts facts, Viewer viewer) {
+    private JobReasons(JobFacts facts, JobCalendar calendar, Viewer viewer) {
         this.facts = facts;
+        this.calendar = calendar;
+        this.history = facts.history();
         this.viewer = viewer;
     }
 
-    public static Explanation explain(JobFacts facts, Viewer viewer) {
-        var job = new JobReasons(facts, viewer);
-        var answer = job.answer();
-        return new Explanation(Subject.Kind.job, facts.name().text(), answer, List.copyOf(job.reasons));
+    public static Explanation explain(JobFacts facts, JobCalendar calendar, Viewer viewer) {
+        var job = new JobReasons(facts, calendar, viewer);
+        var answer = facts.firing().map(job::explainFiring).orElseGet(job::explainJob);
+        return new Explanation(Subject.Kind.job, job.history.name().text(), answer, List.copyOf(job.reasons));
     }
 
-    private String answer() {
-        var pause = facts.pause().filter(now -> facts.firing().map(due -> !due.isBefore(now.at())).orElse(true));
-        if (facts.firing().isPresent() && facts.run().isPresent()) {
-            return explainRun(facts.run().get());
+    private String explainFiring(Instant due) {
+        var answer = calendar.run(due)
+                .map(this::explainRun)
+                .or(() -> history.job().pause().filter(now -> !due.isBefore(now.at())).map(this::explainPause))
+                .orElseGet(() -> explainMissing(due));
+        history.waiting(due).ifPresent(this::explainWaiting);
+        return answer;
+    }
+
+    private String explainJob() {
+        var obstacle = history.job().pause()
+                .map(this::explainPause)
+                .or(() -> calendar.overdueSince().map(due ->
+                        "It has been overdue since " + viewer.at(due) + ", because " + explainCause(due) + "."));
+        var newest = history.job().newest().map(this::explainRun);
+        var missed = calendar.recentlyMissed();
+        if (obstacle.isEmpty() && !missed.isEmpty()) {
+            add(
+                    "missed",
+                    "It has missed " + TimeText.counted(missed.size(), "recent firing") + ". The last was at "
+                            + viewer.at(missed.getFirst()) + ", because " + explainCause(missed.getFirst()) + ".",
+                    makeUp(missed.getFirst()));
         }
-        if (pause.isPresent()) {
-            var answer = explainPause(pause.get());
-            facts.run().ifPresent(this::explainRun);
-            return answer;
+        history.waiting().forEach(this::explainWaiting);
+        return obstacle.or(() -> newest).orElseGet(this::explainNeverRun);
+    }
+
+    private void explainWaiting(RequestView request) {
+        var what = request.asked()
+                .map(asked -> asked.by() + " asked at " + viewer.at(request.at()) + " for a run for "
+                        + viewer.at(request.firing()) + asked.reason().map(text -> ": " + text).orElse("") + ".")
+                .orElseGet(() -> "Retry " + request.retries() + " of the run for " + viewer.at(request.firing())
+                        + " is due at " + viewer.at(request.notBefore()) + ".");
+        var code = request.asked().isPresent() ? "requested" : "retry-waits";
+        if (history.instances() == 0) {
+            add(code, what + " No instance is there to begin it.", "Start an instance of its application.");
+        } else {
+            add(code, what + " An instance begins it unless the job is paused, or another run is in its way.");
         }
-        return facts.run().map(this::explainRun).orElseGet(this::explainMissing);
+    }
+
+    private String makeUp(Instant firing) {
+        return "To make it up: " + Remedies.run(history.name(), firing);
     }
 
     private String explainPause(PauseView pause) {
@@ -51,7 +91,7 @@ public final class JobReasons {
                 "paused",
                 pause.by() + " paused the job at " + viewer.at(pause.at()) + ": " + pause.reason() + ". No process"
                         + " begins a run of it until it is resumed.",
-                Remedies.resume(facts.name()));
+                Remedies.resume(history.name()));
         return "It has been paused for " + viewer.since(pause.at()) + ", by " + pause.by() + ".";
     }
 
@@ -88,8 +128,8 @@ public final class JobReasons {
             case FAILED -> {
                 add(
                         "failed",
-                        due + " failed" + where + detail + " A run that has ended is not repeated.",
-                        "Read the log of " + run.runner() + ". The next firing runs as usual.");
+                        due + " failed" + where + detail,
+                        "Read the log of " + run.runner() + "." + again(run));
                 yield " failed ";
             }
             case SKIPPED -> {
@@ -118,12 +158,25 @@ public final class JobReasons {
                 "attempts-used-up",
                 lost + " That was the last of " + TimeText.counted(run.maxAttempts(), "attempt")
                         + ", so it is not begun again.",
-                "Find out why " + run.runner() + " ended or paused. The next firing runs as usual.");
+                "Find out why " + run.runner() + " ended or paused." + again(run));
         return due + " was abandoned, and has no attempts left.";
     }
 
+    private String again(RunView run) {
+        return history.waiting(run.firing()).isPresent()
+                ? ""
+                : " To run it again: " + Remedies.run(run.job(), run.firing());
+    }
+
     private void explainAttempts(RunView run) {
-        if (run.attempt() > 1) {
+        var request = history.attempts(run.firing()).flatMap(JobHistory.Attempts::begunFor);
+        request.ifPresent(begun -> add(
+                "began-on-request",
+                "This is attempt " + run.attempt() + ". It began " + begun.asked()
+                        .map(asked -> "because " + asked.by() + " asked for it at " + viewer.at(begun.at())
+                                + asked.reason().map(text -> ": " + text).orElse(""))
+                        .orElse("as retry " + begun.retries() + " of a run that failed") + "."));
+        if (run.attempt() > 1 && request.isEmpty()) {
             var lost = facts.news().events().stream()
                     .filter(event -> event.type().equals("run.abandoned"))
                     .filter(event -> ClusterNews.change(event) instanceof EventContent.OfRun(var other)
@@ -147,27 +200,98 @@ public final class JobReasons {
 
     // ---- there is none
 
-    private String explainMissing() {
-        if (facts.firing().isEmpty()) {
-            add("never-claimed", "No process has asked to run this job, or it was deleted since.", CHECK_APPLICATION);
-            return "It has no stored run.";
-        }
-        var due = facts.firing().get();
+    private String explainNeverRun() {
+        calendar.next().ifPresentOrElse(
+                next -> add("not-due", "Its next firing is at " + viewer.at(next) + "."),
+                () -> add(
+                        "never-claimed",
+                        "No process has asked to run this job, or it was deleted since.",
+                        CHECK_APPLICATION));
+        return "It has no stored run.";
+    }
+
+    private String explainMissing(Instant due) {
         if (due.isAfter(viewer.now())) {
             add("not-due", "The firing is in the future: at " + viewer.at(due) + ".");
             return "It is not due yet.";
         }
+        if (history.waiting(due).isPresent()) {
+            return "It is requested, and has not begun yet.";
+        }
+        return calendar.covers(due) ? explainScheduled(due) : explainUnknown(due);
+    }
+
+    private String explainScheduled(Instant due) {
+        var times = calendar.timetable().orElseThrow();
+        if (!times.has(due)) {
+            var schedule = history.schedule().flatMap(ScheduleView::text).orElseThrow();
+            var next = Optional.of(times.next(due)).filter(firing -> !firing.equals(Instant.MAX));
+            add(
+                    "not-scheduled",
+                    "Its schedule is '" + schedule + "'."
+                            + next.map(firing -> " The firing after that time is " + firing + ".").orElse(""));
+            return "It was not due then.";
+        }
+        if (!calendar.isLate(due)) {
+            add("just-due", "The firing was due at " + viewer.at(due) + ", so an instance may still call for it.");
+            return "It has not begun yet.";
+        }
+        var because = explainCause(due);
+        add("missed", "Nobody has run the firing of " + viewer.at(due) + ".", makeUp(due));
+        return "It did not run then, because " + because + ".";
+    }
+
+    /** Adds why a firing of the schedule was missed, and returns that as a clause. */
+    private String explainCause(Instant due) {
+        var gap = calendar.gap(due);
+        var time = gap.map(known -> known.lasts()
+                        ? " since " + viewer.at(known.from())
+                        : " from " + viewer.at(known.from()) + " until " + viewer.at(known.until()))
+                .orElse("");
+        return switch (calendar.cause(due)) {
+            case paused -> {
+                add("was-paused", "The job was paused" + time + pauseAt(due).map(by -> ", by " + by).orElse("") + ".");
+                yield "it was paused";
+            }
+            case no_instance -> {
+                reasons.add(new Reason(
+                        "no-instance",
+                        "No instance with this job was in touch with Synod" + time + ".",
+                        gap.filter(Gap::lasts).map(lasting -> Remedies.startOrForget(history.name())),
+                        Optional.empty()));
+                yield "no instance ran";
+            }
+            case no_majority -> {
+                add("no-majority", "The cluster lost its president, and decided nothing" + time + ".");
+                yield "the cluster had no majority";
+            }
+            case still_running -> {
+                explainInTheWay(calendar.inProgressAt(due).orElseThrow());
+                yield "another run was still in progress";
+            }
+            case not_claimed -> {
+                add(
+                        "not-claimed",
+                        "An instance had a session, but none claimed the firing.",
+                        "Read the instances' logs: their schedulers may have been busy, or they did not reach Synod.");
+                yield "no instance asked for it";
+            }
+        };
+    }
+
+    /** The job has no schedule, or the firing is older than that. */
+    private String explainUnknown(Instant due) {
         var pause = pauseAt(due);
         if (pause.isPresent()) {
-            add("was-paused", "The job was paused then, by " + pause.get() + ". Missed firings are not made up for.");
+            add("was-paused", "The job was paused then, by " + pause.get() + ".");
             return "It did not run then, because it was paused.";
         }
-        var oldest = facts.runs().stream().map(RunView::firing).reduce((newer, older) -> older);
+        var oldest = history.runs().stream().map(RunView::firing).reduce((newer, older) -> older);
         if (oldest.filter(due::isBefore).isPresent()) {
             add("no-longer-stored", "The oldest stored run is for " + viewer.at(oldest.get()) + ". It may have run.");
             return "Nobody can say any more: the run would be older than all that are stored.";
         }
-        if (facts.mayBeForgotten()) {
+        if (history.forgottenThrough().filter(newest -> !due.isAfter(newest)).isPresent()) {
             add("no-longer-stored", "The runs of that time were deleted or replaced. It may have run.");
             return "Nobody can say any more: the runs of that time are no longer stored.";
         }
@@ -175,28 +299,22 @@ public final class JobReasons {
     }
 
     private String explainUnclaimed(Instant due) {
-        var before = facts.runs().stream()
-                .filter(run -> !run.claimedAt().isAfter(due) && ended(run).filter(end -> end.isBefore(due)).isEmpty())
-                .findFirst();
-        before.ifPresent(run -> reasons.add(new Reason(
-                "other-run-in-progress",
-                "The run for " + viewer.at(run.firing()) + " was in progress at " + run.runner() + " then"
-                        + (ended(run).isEmpty() ? ", and still is" : "")
-                        + ". If the job's runs must not overlap, other firings are skipped meanwhile.",
-                Optional.of("Find out why it took so long: the log of " + run.runner() + "."),
-                viewer.about(run.session()))));
+        var before = calendar.inProgressAt(due);
+        before.ifPresent(this::explainInTheWay);
         add("not-claimed", "No process asked to run the job for this firing.", CHECK_APPLICATION);
         return before.isPresent()
                 ? "It did not run then. Another run was in progress."
                 : "It did not run then: no process asked for it.";
     }
 
-    private static Optional<Instant> ended(RunView run) {
-        return switch (run.state()) {
-            case RunView.State.Claimed claimed -> Optional.empty();
-            case RunView.State.Finished finished -> Optional.of(finished.at());
-            case RunView.State.Abandoned(var position, var at) -> Optional.of(at);
-        };
+    private void explainInTheWay(RunView run) {
+        reasons.add(new Reason(
+                "other-run-in-progress",
+                "The run for " + viewer.at(run.firing()) + " was in progress at " + run.runner() + " then"
+                        + (run.endedAt().isEmpty() ? ", and still is" : "")
+                        + ". If the job's runs must not overlap, other firings are skipped meanwhile.",
+                Optional.of("Find out why it took so long: the log of " + run.runner() + "."),
+                viewer.about(run.session())));
     }
 
     /** Returns who had paused the job at this time, and why. */

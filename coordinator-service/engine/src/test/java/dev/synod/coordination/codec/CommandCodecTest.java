@@ -82,7 +82,9 @@ class CommandCodecTest {
 
     /** The bytes of each kind of command. They show that a format has changed, which must not happen by accident. */
     static Stream<Golden> golden() {
-        return Stream.of(ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofRequests(), ofEvents(), ofForce())
+        return Stream.of(
+                        ofOneLockOrElection(), ofTimedHolds(), ofManyLocksAndRuns(), ofRequests(), ofEvents(),
+                        ofForce())
                 .flatMap(golden -> golden);
     }
 

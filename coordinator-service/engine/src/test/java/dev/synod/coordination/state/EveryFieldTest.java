@@ -56,7 +56,8 @@ class EveryFieldTest {
         // A field that never changed was not compared: a new one must be made to differ by the commands above.
         assertThat(likeness.values().entrySet())
                 .filteredOn(field -> !field.getValue().contains("") && !EMPTY_IN_EVENTS.contains(field.getKey()))
-                .allSatisfy(field -> assertThat(field.getValue()).as(field.getKey()).hasSizeGreaterThan(1));
+                .filteredOn(field -> field.getValue().size() <= 1)
+                .isEmpty();
         assertThat(likeness.values()).hasSizeGreaterThan(60);
         assertThat(likeness.values().keySet()).containsAll(Likeness.UNORDERED);
         assertThat(likeness.notCompared()).isEqualTo(new TreeSet<>(Likeness.REPRESENTATION));
@@ -141,7 +142,7 @@ class EveryFieldTest {
             var token = new FencingToken(play.position().number());
             play.say(new Command.FinishRun(job, Instant.EPOCH, token, RunView.Verdict.FAILED, Optional.empty()));
             play.say(new Command.DeleteJob(job));
-            play.say(new Command.PauseJob(job, "its work is done", "anna"));
+            play.say(new Command.PauseJob(job, "its work is done", "owner of " + job));
         }
         return play.coordination;
     }

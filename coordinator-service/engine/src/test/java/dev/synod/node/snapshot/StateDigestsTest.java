@@ -9,6 +9,7 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.JobClocks;
 import dev.synod.node.Table;
 import dev.synod.node.TableWaiter;
 import dev.synod.node.port.Answer;
@@ -29,7 +30,6 @@ import dev.synod.service.Result;
 import dev.synod.service.explanation.NodeProblems;
 import dev.synod.service.explanation.Viewer.ReadAccess;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -353,7 +353,7 @@ class StateDigestsTest {
     private List<String> problemCodes(int node) {
         var client = new NodeClient(table.node(node));
         var request = new RequestContext(CausalContext.EMPTY, new TableWaiter(table, () -> {}));
-        var service = new ProblemService(client, InstantSource.system(), TreeMap::new, List.of());
+        var service = new ProblemService(client, JobClocks.MACHINE, TreeMap::new, List.of());
         var listed = (Result.Ok<ProblemList>) service.problems(ReadAccess.ALL, request);
         return listed.body().problems().stream().map(ProblemList.Item::code).toList();
     }

@@ -298,7 +298,7 @@ class CommandLineIT {
         assertThat(paused.said()).contains("This job has no runs");
 
         assertThat(run("jobs", "--prefix", "billing.").said())
-                .containsPattern("billing.invoices +- +- +\\S+ +the printer is on fire");
+                .containsPattern("billing.invoices( +-){5} +\\S+ +the printer is on fire");
         assertThat(run("resume", "billing.invoices").exitCode()).isZero();
         assertThat(run("jobs", "--prefix", "billing.").said()).doesNotContain("billing.invoices");
         var reserved = run("pause", "synod.jobs", "--reason", "x");

@@ -74,6 +74,7 @@ class OperatingIT {
         var settings = List.of("--server.port=" + port, "--synod.node.data-dir=" + directory.resolve("alone"));
         try (var instance = new InstanceProcess(directory.resolve("alone.log"), port, settings).start()) {
             leaveAnEventUnread(instance.awaitReady(ClusterOfProcesses.START));
+            runAJob(instance);
             var page = "/actuator/prometheus";
             Await.until("shows it", ClusterOfProcesses.START, () -> instance.get(page).body().contains("billing"));
             var meters = instance.get(page).body();
@@ -88,6 +89,17 @@ class OperatingIT {
         assertThat(node.put("/v1/topics/orders/consumers/billing", "{\"sequence\":0}").status()).isEqualTo(200);
         var event = "{\"session\":\"" + session + "\",\"type\":\"placed\"}";
         assertThat(node.post("/v1/topics/orders/events", event).status()).isEqualTo(201);
+    }
+
+    /** Only a job that an instance has declared has meters, and some only after a run. */
+    static void runAJob(InstanceProcess node) {
+        var session = node.post("/v1/sessions", "{\"process\":\"shop\",\"ttl\":\"10m\"}").text("id");
+        var uses = "{\"uses\":[{\"kind\":\"schedule\",\"name\":\"close\",\"value\":\"every PT24H\"}]}";
+        assertThat(node.post("/v1/sessions/" + session + "/names", uses).status()).isEqualTo(204);
+        var run = "/v1/jobs/close/runs/2026-01-01T00:00:00Z";
+        var token = node.put(run, "{\"session\":\"" + session + "\"}").text("fencingToken");
+        var outcome = "{\"fencingToken\":" + token + ",\"outcome\":\"succeeded\"}";
+        assertThat(node.post(run + "/outcome", outcome).status()).isEqualTo(200);
     }
 
     /** Settings of an instance with an archive and a certificate, which have meters too. */

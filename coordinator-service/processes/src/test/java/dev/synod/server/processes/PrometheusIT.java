@@ -84,6 +84,7 @@ class PrometheusIT {
         cluster.start();
         Await.until("Prometheus is ready, see " + directory, SCRAPED, this::isReady);
         OperatingIT.leaveAnEventUnread(node);
+        OperatingIT.runAJob(node);
         // One request fails, after 5 s: no cluster has come so far.
         assertThat(node.getLocally("/v1/locks/till", (1L << 53) - 1).status()).isEqualTo(504);
     }

@@ -96,6 +96,15 @@ class SharedLogIT {
 
     @Test
     @Tag("long")
+    void theMissedFiringsOfAJobAreShownWhileNoApplicationRuns() throws Exception {
+        createTables();
+        try (var server = server().awaitReady(ClusterOfProcesses.START)) {
+            MissedJobIT.showsMissedFirings(server);
+        }
+    }
+
+    @Test
+    @Tag("long")
     void mistakesAreRefusedWithTheRemedyAndSealNothing() throws Exception {
         assertRefused(server(), "lacks Synod's tables");
         assertRefused(server("--synod.node.role=observer"), "synod.node.role is a setting of a cluster's nodes");

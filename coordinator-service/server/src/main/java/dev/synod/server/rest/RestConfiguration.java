@@ -112,8 +112,8 @@ public class RestConfiguration {
     }
 
     @Bean
-    ExplanationService explanations(NodeClient node) {
-        return new ExplanationService(node, InstantSource.system());
+    ExplanationService explanations(NodeClient node, JobClock clock) {
+        return new ExplanationService(node, clock);
     }
 
     /** The applications' schedulers use the same parser. */
@@ -134,8 +134,8 @@ public class RestConfiguration {
 
     @Bean
     ProblemService problems(
-            NodeClient node, ClusterSettings cluster, ObjectProvider<ProblemService.Source> others) {
-        return new ProblemService(node, InstantSource.system(), cluster.releases(), others.stream().toList());
+            NodeClient node, JobClock clock, ClusterSettings cluster, ObjectProvider<ProblemService.Source> others) {
+        return new ProblemService(node, clock, cluster.releases(), others.stream().toList());
     }
 
     /** One permit for each request that may wait: long polls, waits for a lock, streams. */

@@ -11,6 +11,7 @@ import dev.synod.server.ops.Tracing;
 import dev.synod.server.rest.http.ErrorLogLimit;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.server.security.AuditSettings;
+import dev.synod.service.explanation.JobClock;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -39,8 +40,8 @@ class InstanceBeans {
     }
 
     @Bean
-    SizeMetrics sizeMeters(Coordinator node) {
-        return new SizeMetrics(node);
+    SizeMetrics sizeMeters(Coordinator node, JobClock clock) {
+        return new SizeMetrics(node, clock);
     }
 
     @Bean

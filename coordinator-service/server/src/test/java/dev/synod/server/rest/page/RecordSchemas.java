@@ -133,7 +133,7 @@ final class RecordSchemas {
     }
 
     private static Schema<?> orNull(Schema<?> value) {
-        if (value.get$ref() != null) {
+        if (value.get$ref() != null || value.getEnum() != null) {
             JsonSchema either = new JsonSchema();
             either.setOneOf(List.of(value, ofType("null")));
             return either;
