@@ -14,7 +14,6 @@ import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PartitionGroup;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
@@ -103,9 +102,6 @@ public interface SynodClient {
 
     /** Empty if nobody has claimed the run, or if Synod has forgotten it. */
     Optional<Run> run(String job, Instant firing);
-
-    /** A job's repeatable runs, once it has one and has changed after {@code position}, or after {@code wait}. */
-    RepeatableRuns repeatableRuns(String job, long position, Duration wait);
 
     /**
      * What the instances of a job should claim. Waits until the job has changed after {@code position} and may have

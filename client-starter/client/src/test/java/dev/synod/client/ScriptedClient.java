@@ -16,7 +16,6 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PartitionGroup;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
@@ -305,11 +304,6 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public Optional<Job> job(String job) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
         throw new UnsupportedOperationException();
     }
 

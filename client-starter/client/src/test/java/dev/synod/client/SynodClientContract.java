@@ -424,11 +424,13 @@ public abstract class SynodClientContract extends EventsContract {
         @Test
         void aRunThatIsGivenBackIsRepeatable() {
             var run = claim(session("a"));
-            assertThat(client().repeatableRuns(job, 0, Duration.ZERO).runs()).isEmpty();
+            assertThat(client().dueRuns(job, Optional.empty(), 0, Duration.ZERO).runs()).isEmpty();
 
             var abandoned = finish(run.fencingToken(), "abandoned");
 
-            assertThat(client().repeatableRuns(job, 0, Duration.ofSeconds(30)).runs()).containsExactly(abandoned);
+            assertThat(client().dueRuns(job, Optional.empty(), 0, Duration.ofSeconds(30)).runs())
+                    .map(DueRun::run)
+                    .containsExactly(Optional.of(abandoned));
             assertThat(claim(session("b")).attempt()).isEqualTo(2);
         }
 

@@ -19,7 +19,6 @@ import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PartitionGroup;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
@@ -27,7 +26,6 @@ import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
-import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -363,12 +361,6 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     // ---- runs
-
-    @Override
-    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
-        return poll(wait, context -> runs.repeatable(
-                job, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
-    }
 
     @Override
     public DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait) {

@@ -19,7 +19,9 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
+import dev.synod.coordination.name.TopicName;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
 import dev.synod.service.explanation.JobCalendar;
@@ -38,6 +40,11 @@ import java.util.function.Predicate;
 
 /** Jobs against their schedules: what has run, what is missing and what is due; and requests for runs. */
 public final class JobService {
+
+    private static final int MOST_ABANDONED = 100;
+
+    /** Each change of a run, each request, and the end of each pause is an event in this topic. */
+    private static final WatchKey RUNS = new WatchKey.OfTopic(new TopicName("synod.runs"));
 
     private static final DurationLimits CATCH_UP =
             new DurationLimits(Duration.ofSeconds(1), Duration.ofDays(1_000), Duration.ZERO);
@@ -236,7 +243,7 @@ public final class JobService {
                                     || state.hasWaitingRun(name)
                                     || !state.repeatableRuns(name, 1).isEmpty());
         };
-        if (!RunService.await(node, hasNews, wait, request)) {
+        if (!wait.isZero() && !await(hasNews, wait, request)) {
             return node.overloaded();
         }
         return node.show(
@@ -244,6 +251,20 @@ public final class JobService {
                 state -> DueFacts.of(state, name, catchUp.isPresent() ? Integer.MAX_VALUE : 0),
                 (facts, position) -> new Result.Ok<>(due(facts, catchUp), position),
                 request);
+    }
+
+    /** Returns false at once if too many requests wait. */
+    private boolean await(Predicate<CoordinationState> hasNews, Duration wait, RequestContext request) {
+        if (!request.waiter().enter()) {
+            return false;
+        }
+        try {
+            request.waiter().await(node.await(
+                    RUNS, state -> Optional.of(true).filter(any -> hasNews.test(state)), request.waiter().limit(wait)));
+            return true;
+        } finally {
+            request.waiter().leave();
+        }
     }
 
     private Function<JobCalendar, Optional<Instant>> catchUp(String text) {
@@ -266,7 +287,7 @@ public final class JobService {
             var history = state.history(job, Optional.empty(), runs);
             return new DueFacts(
                     history,
-                    state.repeatableRuns(job, RunService.MOST_REPEATABLE),
+                    state.repeatableRuns(job, MOST_ABANDONED),
                     history.waiting().stream().flatMap(request -> state.run(job, request.firing()).stream()).toList());
         }
     }

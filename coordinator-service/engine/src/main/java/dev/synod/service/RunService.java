@@ -5,7 +5,6 @@ import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.coordination.Command;
@@ -16,10 +15,7 @@ import dev.synod.coordination.RunView.Verdict;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
-import dev.synod.coordination.name.TopicName;
-import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.Answer;
-import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
 import java.time.Duration;
@@ -27,7 +23,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Runs of scheduled jobs: each firing runs once in the whole cluster. */
 public final class RunService {
@@ -37,12 +32,8 @@ public final class RunService {
     private static final int LONGEST_REASON = 256;
     private static final int MOST_RETRIES = 100;
     private static final int NORMAL_ATTEMPTS = 3;
-    static final int MOST_REPEATABLE = 100;
     private static final DurationLimits RETRY_PAUSE =
             new DurationLimits(Duration.ZERO, Duration.ofDays(1), Duration.ofSeconds(10));
-
-    /** Each change of a run, and the end of each pause, is an event in this topic. */
-    private static final WatchKey RUNS = new WatchKey.OfTopic(new TopicName("synod.runs"));
 
     /** A firing is in the future if it is so far ahead of this node's clock. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -264,50 +255,6 @@ public final class RunService {
                 request,
                 state -> state.runs(name.orElseThrow(), earlier, most + 1),
                 found -> page(found, most));
-    }
-
-    /**
-     * Lists the abandoned runs of a job that can be claimed again.
-     *
-     * @param afterPosition with {@code wait}: waits until there is such a run and the job has changed after this
-     */
-    public Result<RepeatableRuns> repeatable(
-            String job, Optional<String> afterPosition, Optional<String> wait, RequestContext request) {
-        var fields = new RequestValidation();
-        var name = fields.read("job", job, JobName::new);
-        var after = fields.number("afterPosition", afterPosition, 0).map(Position::new).orElse(Position.ZERO);
-        var waitAtMost = fields.duration("wait", wait, DurationLimits.WAIT);
-        var consistency = request.consistency(fields);
-        fields.check();
-        Predicate<CoordinationState> hasNews = state -> state.jobChanged(name.orElseThrow()).isAfter(after)
-                && !state.repeatableRuns(name.orElseThrow(), 1).isEmpty();
-        if (!await(node, hasNews, waitAtMost, request)) {
-            return node.overloaded();
-        }
-        return node.show(
-                consistency,
-                state -> new RepeatableRuns(
-                        new MappedList<>(state.repeatableRuns(name.orElseThrow(), MOST_REPEATABLE), ApiMapper::run),
-                        state.jobChanged(name.orElseThrow()).number()),
-                Result.Ok::new,
-                request);
-    }
-
-    /** Waits until a change of a job makes this true. Returns false at once if too many requests wait. */
-    static boolean await(NodeClient node, Predicate<CoordinationState> hasNews, Duration wait, RequestContext request) {
-        if (wait.isZero()) {
-            return true;
-        }
-        if (!request.waiter().enter()) {
-            return false;
-        }
-        try {
-            request.waiter().await(node.await(
-                    RUNS, state -> Optional.of(true).filter(any -> hasNews.test(state)), request.waiter().limit(wait)));
-            return true;
-        } finally {
-            request.waiter().leave();
-        }
     }
 
     private static RunPage page(List<RunView> found, int limit) {

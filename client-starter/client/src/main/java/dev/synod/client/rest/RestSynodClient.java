@@ -16,7 +16,6 @@ import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PartitionGroup;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunRequest;
 import dev.synod.api.Session;
@@ -224,12 +223,6 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     @Override
     public Vacancy vacancy(String election) {
         return json.read(get("/v1/elections/{election}/vacancy", election), Vacancy.class);
-    }
-
-    @Override
-    public RepeatableRuns repeatableRuns(String job, long position, Duration wait) {
-        var path = "/v1/jobs/{job}/repeatable-runs?afterPosition={position}&wait={wait}";
-        return json.read(poll(path, wait, job, position), RepeatableRuns.class);
     }
 
     @Override

@@ -462,11 +462,6 @@ public final class CoordinationState {
         return runs.repeatable(job, limit);
     }
 
-    /** Returns where a run of the job was last claimed, finished or abandoned; zero if none is stored. */
-    public Position jobChanged(JobName job) {
-        return runs.find(job).map(JobEntry::changed).orElse(Position.ZERO);
-    }
-
     /** Returns whether this is the name of a deleted job whose only run, for {@link RunView#ONCE}, has succeeded. */
     public boolean hasRunOnce(JobName job) {
         return runs.former().has(job.text(), RunView.ONCE);

@@ -5,7 +5,6 @@ import dev.synod.api.JobPause;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.server.rest.http.AcceptsParameters;
@@ -122,18 +121,6 @@ class RunController {
             ProblemType.NO_SUCH_RUN)
     Result<Run> show(@PathVariable String job, @PathVariable String firing, RestRequest request) {
         return runs.run(job, firing, contexts.of(request));
-    }
-
-    @GetMapping(path = "/{job}/repeatable-runs", produces = MediaTypes.JSON)
-    @AcceptsParameters({ApiParameter.AFTER_POSITION, ApiParameter.WAIT, ApiParameter.CONSISTENCY})
-    @RequiresRight(Operation.READ_JOBS)
-    @ApiOperation(
-            description = "Lists the abandoned runs of a job that can be claimed again. With `wait`: as soon as there "
-                    + "is one and a run of the job has changed after `afterPosition`, or at the end of that time.",
-            body = RepeatableRuns.class)
-    Result<RepeatableRuns> repeatable(@PathVariable String job, RestRequest request) {
-        return runs.repeatable(
-                job, ApiParameter.AFTER_POSITION.in(request), ApiParameter.WAIT.in(request), contexts.of(request));
     }
 
     @GetMapping(path = "/{job}/runs", produces = MediaTypes.JSON)

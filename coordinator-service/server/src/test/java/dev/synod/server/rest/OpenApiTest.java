@@ -25,7 +25,6 @@ import dev.synod.api.PartitionGroup;
 import dev.synod.api.PartitionGroupPage;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.api.RunRequest;
@@ -110,7 +109,6 @@ class OpenApiTest {
                     FiringPage.class,
                     DueRuns.class,
                     RunRequest.class,
-                    RepeatableRuns.class,
                     Vacancy.class,
                     JobPage.class,
                     JobPause.class,

@@ -57,7 +57,7 @@ class RunsTest {
 
     @Test
     void areRepeatableWhenTheirRunnerAbandonsThemWhileAttemptsAreLeft() {
-        var repeatable = "/v1/jobs/" + job + "/repeatable-runs";
+        var repeatable = "/v1/jobs/" + job + "/due-runs";
         long first = http.put(path(1), claim(http.session())).is(200).number("fencingToken");
         assertThat(http.get(repeatable + "?wait=10ms").is(200).json().path("runs")).isEmpty();
 
@@ -67,7 +67,7 @@ class RunsTest {
         assertThat(http.post(path(1) + "/outcome", outcome(first, "abandoned")).is(200).json())
                 .isEqualTo(abandoned.json());
         var listed = http.get(repeatable + "?wait=60s").is(200);
-        assertThat(listed.json().path("runs")).containsExactly(abandoned.json());
+        assertThat(listed.json().findValues("run")).containsExactly(abandoned.json());
         assertThat(listed.number("position")).isEqualTo(abandoned.number("finishedPosition"));
 
         long second = http.put(path(1), claim(http.session())).is(200).number("fencingToken");

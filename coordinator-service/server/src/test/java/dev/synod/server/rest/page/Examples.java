@@ -35,7 +35,6 @@ import dev.synod.api.PauseRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemList;
 import dev.synod.api.ProblemType;
-import dev.synod.api.RepeatableRuns;
 import dev.synod.api.Run;
 import dev.synod.api.RunPage;
 import dev.synod.api.RunRequest;
@@ -195,7 +194,6 @@ final class Examples {
             Map.entry(MultiHold.class, MANY),
             Map.entry(MultiHoldRequest.class, manyHoldRequest()),
             Map.entry(Run.class, RUN),
-            Map.entry(RepeatableRuns.class, new RepeatableRuns(List.of(), 1080)),
             Map.entry(Vacancy.class, new Vacancy(1080, Optional.of(AT))),
             Map.entry(RunPage.class, new RunPage(List.of(RUN), Optional.of(AT))),
             Map.entry(Job.class, JOB),
