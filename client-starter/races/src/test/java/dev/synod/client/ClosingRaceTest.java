@@ -63,6 +63,6 @@ class ClosingRaceTest {
 
     private static void leave(HeldLock held, AtomicInteger inside) {
         assertThat(inside.getAndDecrement()).as("threads at work under the lock").isOne();
-        held.close();
+        held.closeInBackground();
     }
 }

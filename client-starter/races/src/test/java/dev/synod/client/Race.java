@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -61,9 +63,17 @@ final class Race implements AutoCloseable {
         return instance;
     }
 
-    /** The engine's part of a request runs without a switch of threads, so that the schedules vary the client. */
+    /**
+     * The engine's part of a request runs without a switch of threads, so that the schedules vary the client. A release
+     * in the background has a thread of its own, as with a real cluster.
+     */
     private static SynodClient inOneStep(SynodClient client) {
         var proxy = new ProxyFactory(SynodClient.class, (MethodInterceptor) call -> {
+            if (call.getMethod().getName().equals("beginRelease")) {
+                var names = call.getArguments();
+                Runnable release = () -> inOneStep(client).release((String) names[0], (String) names[1]);
+                return Optional.of(CompletableFuture.runAsync(release, THREADS).thenApply(done -> true));
+            }
             org.pastalab.fray.runtime.Runtime.onSkipScheduling("request");
             try {
                 return AopUtils.invokeJoinpointUsingReflection(client, call.getMethod(), call.getArguments());

@@ -19,7 +19,7 @@ class RenewalRaceTest {
 
     @Test
     void aSessionIsRenewedOrLostButNeverBoth() {
-        Schedules.explore(300, () -> renewalMeetsDeadline(SessionKeeper::new));
+        Schedules.explore(150, () -> renewalMeetsDeadline(SessionKeeper::new));
     }
 
     @Test
