@@ -1,20 +1,17 @@
 package dev.synod.spring.database;
 
 import static dev.synod.spring.database.Databases.number;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.spring.database.TenantInstance.Note;
 import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -88,16 +85,12 @@ class PartitionsIT {
         assertThat(running).allMatch(instance -> instance.owned().size() == keys / instances);
 
         var joined = assertOnlyItsShareMoves();
-        stop(running.get(1));
+        stop(List.of(running.get(1)));
         var takeOver = assertOnlyItsKeysMoveAfterAKill(doomed);
         start();
         awaitEven();
         pause(joined);
-        for (var old : List.copyOf(running)) {
-            start();
-            awaitEven();
-            stop(old);
-        }
+        deploy();
 
         judge();
         handOverMillis.sort(null);
@@ -194,22 +187,38 @@ class PartitionsIT {
         }
     }
 
-    /** Measures each key from the end of its last call, or from the begin of the shutdown if that came later. */
-    private void stop(TenantInstance old) throws IOException {
-        var owned = old.owned();
-        running.remove(old);
-        old.stop();
-        awaitEven();
-        var free = newest(old.notes("revoked"));
-        var taken = newest(running.stream().flatMap(instance -> instance.notes("assigned").stream()).toList());
-        assertThat(old.owned()).as("its listener has heard of all").isEmpty();
-        owned.forEach(key -> handOverMillis.add(requireNonNull(taken.get(key)) - requireNonNull(free.get(key))));
+    /** Replaces a quarter of the instances at a time, as Kubernetes does. */
+    private void deploy() throws IOException {
+        var old = List.copyOf(running);
+        int atOnce = Math.max(1, old.size() / 4);
+        for (int first = 0; first < old.size(); first += atOnce) {
+            for (int more = 0; more < atOnce; more++) {
+                start();
+            }
+            awaitEven();
+            stop(old.subList(first, first + atOnce));
+        }
     }
 
-    private static Map<String, Long> newest(List<Note> notes) {
-        var newest = new HashMap<String, Long>();
-        notes.forEach(note -> newest.merge(note.tenant(), note.number(), Math::max));
-        return newest;
+    /** Measures each key from the end of its last call, or from the start of the shutdown if that came later. */
+    private void stop(List<TenantInstance> old) {
+        var all = List.copyOf(running);
+        long begun = System.currentTimeMillis();
+        running.removeAll(old);
+        try (var threads = Executors.newCachedThreadPool()) {
+            old.forEach(instance -> threads.execute(instance::stop));
+        }
+        awaitEven();
+        assertThat(old).as("their listeners have heard of all keys").allMatch(instance -> instance.owned().isEmpty());
+        var taken = all.stream().flatMap(instance -> instance.notes("assigned").stream()).toList();
+        old.stream()
+                .flatMap(instance -> instance.notes("revoked").stream())
+                .filter(freed -> freed.number() >= begun)
+                .forEach(freed -> handOverMillis.add(taken.stream()
+                        .filter(next -> next.tenant().equals(freed.tenant()) && next.number() > freed.number())
+                        .mapToLong(next -> next.number() - freed.number())
+                        .min()
+                        .orElseThrow()));
     }
 
     private void judge() {

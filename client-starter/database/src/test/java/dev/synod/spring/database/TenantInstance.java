@@ -92,9 +92,9 @@ final class TenantInstance {
     }
 
     /** Shuts down in order. */
-    void stop() throws IOException {
+    void stop() {
         if (process != null) {
-            signal("TERM");
+            process.toHandle().destroy(); // Process.destroy would close its input too
             process.onExit().join();
         }
         end();
