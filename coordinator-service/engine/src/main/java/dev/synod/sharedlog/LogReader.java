@@ -368,8 +368,8 @@ final class LogReader implements LogState.Listener {
         for (var change : result.changes()) {
             if (change instanceof StateChange.TopicGrew(var topic) && requests.awaits(topic)) {
                 pace.onEvent(now);
-            } else if (change instanceof StateChange.PartitionsChanged(var group) && requests.awaitsPartitions(group)) {
-                pace.onEvent(now);
+            } else if (change instanceof StateChange.PartitionsChanged) {
+                pace.onEvent(now); // also if nobody waits: a member that makes changes is between two waits
             } else if (change instanceof StateChange.HoldSettled settled && requests.awaits(settled.lock())) {
                 pace.hurry(now);
             }

@@ -36,7 +36,7 @@ final class ReadPace {
         due = due - now > SHORTEST ? now + SHORTEST : due;
     }
 
-    /** A topic has grown, or a group of partitions has changed, for which somebody waits. */
+    /** A topic has grown for which somebody waits, or a group of partitions has changed. */
     void onEvent(long now) {
         livelyUntil = now + LIVELY;
         hurry(now);

@@ -67,7 +67,6 @@ final class ReplicaRequests {
 
     private final Map<LockName, Integer> awaitedLocks = new TreeMap<>();
     private final Map<TopicName, Integer> awaitedTopics = new TreeMap<>();
-    private final Map<String, Integer> awaitedGroups = new TreeMap<>();
 
     /** How many wait for a lock or a position. Those for topics and elections wait all the time. */
     private int pressing;
@@ -146,7 +145,7 @@ final class ReplicaRequests {
                 count(awaitedLocks, hold.lock(), more);
             }
             case WatchKey.OfTopic(var topic) -> count(awaitedTopics, topic, more);
-            case WatchKey.OfPartitions(var group) -> count(awaitedGroups, group, more);
+            case WatchKey.OfPartitions group -> {} // each change of a group makes the replica read sooner
             case WatchKey.OfElection election -> {} // a second is soon enough
         }
     }
@@ -192,10 +191,6 @@ final class ReplicaRequests {
 
     boolean awaits(TopicName topic) {
         return awaitedTopics.containsKey(topic);
-    }
-
-    boolean awaitsPartitions(String group) {
-        return awaitedGroups.containsKey(group);
     }
 
     /** Takes what waits into the next call, and adds its entries to the row. */
