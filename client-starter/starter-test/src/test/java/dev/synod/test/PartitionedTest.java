@@ -30,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
@@ -256,6 +257,7 @@ class PartitionedTest {
     }
 
     @Test
+    @Tag("long")
     void instancesWithDifferentKeysOwnAllOfThemAndEachOnlyItsOwn() {
         var old = starts("old", "tenants=a,b,c,d,gone");
         var fresh = starts("new", "tenants=a,b,c,d,added");
@@ -301,6 +303,7 @@ class PartitionedTest {
     }
 
     @Test
+    @Tag("long")
     void aContextThatStartsAgainTakesKeysAgain() {
         var instance = starts("a", "tenants=x");
 
@@ -311,6 +314,7 @@ class PartitionedTest {
     }
 
     @Test
+    @Tag("long")
     void applicationsAreKeptApartByANamespaceAndRefusedWithoutOne() {
         town.starts("a", OnlyListens.class, "spring.application.name=shop", "tenants=a");
         assertThatThrownBy(() -> town.starts("b", OnlyListens.class, "spring.application.name=crm"))
@@ -327,6 +331,7 @@ class PartitionedTest {
     }
 
     @Test
+    @Tag("long")
     void anInstanceStopsAtItsLimitAndAThousandKeysCostNoRequestsOfTheirOwn(CapturedOutput log) {
         var first = town.starts("a", Shards.class);
         town.advance(MOMENT);

@@ -21,10 +21,10 @@ import java.lang.annotation.Target;
  * entities that were loaded before the token was stored are refreshed, as {@link DistributedLock} describes. It works
  * with PostgreSQL, MySQL, MariaDB (also Galera) and H2, in transactions of JDBC or JPA, but not of JTA or R2DBC.
  *
- * <p>The method needs a transaction, and {@link LeaderOnly}, {@link DistributedLock} or {@link OncePerCluster} on
- * itself or on a caller in the same thread that neither returns a publisher nor suspends. The innermost of these gives
- * the token. If the lease of another one is known to be lost, the call fails with {@code LeaseLostException}; it is not
- * checked in the database.
+ * <p>The method needs a transaction, and {@link LeaderOnly}, {@link Partitioned}, {@link DistributedLock} or
+ * {@link OncePerCluster} on itself or on a caller in the same thread that neither returns a publisher nor suspends. The
+ * innermost of these gives the token. If the lease of another one is known to be lost, the call fails with {@code
+ * LeaseLostException}; it is not checked in the database.
  *
  * <p>Without these annotations, the token is that of the lock which the thread acquired last through Spring
  * Integration, ShedLock or {@code java.util.concurrent.locks.Lock}. With ShedLock's annotations, set

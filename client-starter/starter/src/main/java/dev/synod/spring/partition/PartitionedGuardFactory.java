@@ -3,6 +3,8 @@ package dev.synod.spring.partition;
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Partition;
+import dev.synod.spring.DistributedLock;
+import dev.synod.spring.Fenced;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
@@ -52,6 +54,16 @@ public final class PartitionedGuardFactory implements MethodGuardFactory {
                     "is @Partitioned, but has a parameter or a result, or suspends",
                     "Make it void and without parameters, wait for its work in it, and get the key from"
                             + " CurrentLease.partition().key().");
+        }
+        var fenced = AnnotatedElementUtils.findMergedAnnotation(method, Fenced.class);
+        if (fenced != null
+                && !fenced.value().isEmpty()
+                && !AnnotatedElementUtils.hasAnnotation(method, DistributedLock.class)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "is @Partitioned, but its @Fenced names one guard row for all keys. The newest token would reject"
+                            + " the owners of the other keys",
+                    "Write @Fenced without a name: each key then has a row of its own.");
         }
         for (var single : List.of(LeaderOnly.class, OncePerCluster.class)) {
             if (AnnotatedElementUtils.hasAnnotation(method, single)) {

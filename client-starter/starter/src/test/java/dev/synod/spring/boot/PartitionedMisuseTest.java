@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.synod.client.PartitionListener;
+import dev.synod.spring.Fenced;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.PartitionKeys;
 import dev.synod.spring.Partitioned;
@@ -31,6 +32,7 @@ class PartitionedMisuseTest {
         return Stream.of(
                 arguments(KeyAsParameter.class, "get the key from CurrentLease.partition().key()"),
                 arguments(AlsoLeads.class, "Remove one of the two annotations"),
+                arguments(OneRow.class, "Write @Fenced without a name"),
                 arguments(Nameless.class, "Name the group of keys"),
                 arguments(Reserved.class, "must not begin with 'synod.' or contain ':partitions'"),
                 arguments(Keyless.class, "Set keys, count or keysFrom in one of them"),
@@ -54,6 +56,12 @@ class PartitionedMisuseTest {
     static class AlsoLeads {
         @Partitioned(name = "tenants", count = 2)
         @LeaderOnly("reports")
+        public void run() {}
+    }
+
+    static class OneRow {
+        @Partitioned(name = "tenants", count = 2)
+        @Fenced("imports")
         public void run() {}
     }
 
