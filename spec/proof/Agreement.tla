@@ -13,30 +13,30 @@
 EXTENDS Naturals
 
 CONSTANTS Node, Ballot, Slot, Decree, Configuration, Quorum,
-          Initial,   \* the configuration that governs first
-          QuorumOf,  \* QuorumOf[C]: the sets of nodes that can choose where C governs
-          Owner,     \* Owner[b]: the one node that may open ballot b
-          Opened,    \* Opened[b]: the decree with which the president of b opens
-          Configure, \* Configure[C]: the decree that C shall vote
-          InForce    \* <<i, s>>: a configuration chosen in slot i may govern slot s; i + Alpha <= s
+          Initial,      \* the configuration that governs first
+          QuorumOf(_),  \* QuorumOf(C): the sets of nodes that can choose where C governs
+          Owner,        \* Owner[b]: the one node that may open ballot b
+          Opened(_),    \* Opened(b): the decree with which the president of b opens
+          Configure(_), \* Configure(C): the decree that C shall vote
+          InForce       \* <<i, s>>: a configuration chosen in slot i may govern slot s; i + Alpha <= s
 
 Constants == /\ Ballot \subseteq Nat
              /\ Slot \subseteq Nat
              /\ Quorum \subseteq SUBSET Node
              /\ Initial \in Configuration
-             /\ QuorumOf \in [Configuration -> SUBSET Quorum]
+             /\ \A C \in Configuration : QuorumOf(C) \subseteq Quorum
              /\ Owner \in [Ballot -> Node]
-             /\ Opened \in [Ballot -> Decree]
-             /\ Configure \in [Configuration -> Decree]
+             /\ \A b \in Ballot : Opened(b) \in Decree
+             /\ \A C \in Configuration : Configure(C) \in Decree
              /\ InForce \subseteq Slot \X Slot
 
 \* Any two quorums of one configuration share a node.
-B2 == \A C \in Configuration : \A Q, R \in QuorumOf[C] : \E n \in Q : n \in R
+B2 == \A C \in Configuration : \A Q, R \in QuorumOf(C) : \E n \in Q : n \in R
 
 \* Decrees that say different things are different.
-DISTINCT == /\ \A b, c \in Ballot : Opened[b] = Opened[c] => b = c
-            /\ \A C, D \in Configuration : Configure[C] = Configure[D] => C = D
-            /\ \A b \in Ballot, C \in Configuration : Opened[b] # Configure[C]
+DISTINCT == /\ \A b, c \in Ballot : Opened(b) = Opened(c) => b = c
+            /\ \A C, D \in Configuration : Configure(C) = Configure(D) => C = D
+            /\ \A b \in Ballot, C \in Configuration : Opened(b) # Configure(C)
 
 \* A configuration governs only slots after its own: Alpha is at least 1.
 ALPHA == \A <<i, s>> \in InForce : i < s
@@ -121,16 +121,16 @@ NoGap(S) == \A s \in S : Below(s) \subseteq S
 \* Of the changes in L that are in force in slot s, the one in slot i is the last. It is to C.
 LastChange(L, s, i, C) ==
   /\ <<i, s>> \in InForce
-  /\ <<i, Configure[C]>> \in L
-  /\ \A j \in Slot, D \in Configuration : <<j, s>> \in InForce /\ <<j, Configure[D]>> \in L => j <= i
+  /\ <<i, Configure(C)>> \in L
+  /\ \A j \in Slot, D \in Configuration : <<j, s>> \in InForce /\ <<j, Configure(D)>> \in L => j <= i
 
 \* C governs slot s, as far as L tells.
 Governs(L, s, C) ==
   \/ \E i \in Slot : LastChange(L, s, i, C)
-  \/ C = Initial /\ \A i \in Slot, D \in Configuration : <<i, s>> \in InForce => <<i, Configure[D]>> \notin L
+  \/ C = Initial /\ \A i \in Slot, D \in Configuration : <<i, s>> \in InForce => <<i, Configure(D)>> \notin L
 
 \* A quorum of C is among the nodes N.
-HasQuorum(C, N) == \E Q \in QuorumOf[C] : Q \subseteq N
+HasQuorum(C, N) == \E Q \in QuorumOf(C) : Q \subseteq N
 
 -----------------------------------------------------------------------------
 \* Definitions the actions rest on. A mutant replaces one of them.
@@ -154,7 +154,7 @@ Covers(n) == Unknown(n)
 CaughtUp(n, b, N) == \A m \in N : Unknown(n) \subseteq covered[b][m]
 
 \* An Opened in L makes the vote of ballot c in slot s void for the president of b.
-IsVoid(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened[f]>> \in L /\ t < s /\ c < f /\ f <= b
+IsVoid(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened(f)>> \in L /\ t < s /\ c < f /\ f <= b
 
 \* A vote of ballot e may stand for one of ballot c.
 Outranks(e, c) == c <= e
@@ -163,12 +163,12 @@ Outranks(e, c) == c <= e
 HearsGovernors(L, N) == \A s \in Slot \ Slots(L), C \in Configuration : Governs(L, s, C) => HasQuorum(C, N)
 
 \* The nodes N are a quorum of each configuration that the plan proposes again.
-HearsPlanned(plan, N) == \A s \in Slot, C \in Configuration : <<s, Configure[C]>> \in plan => HasQuorum(C, N)
+HearsPlanned(plan, N) == \A s \in Slot, C \in Configuration : <<s, Configure(C)>> \in plan => HasQuorum(C, N)
 
 \* The last Opened in L is not above b: each higher one is followed by one that is not.
 NotOver(L, b) ==
-  \A t \in Slot, f \in Ballot : <<t, Opened[f]>> \in L /\ b < f =>
-    \E u \in Slot, g \in Ballot : <<u, Opened[g]>> \in L /\ t < u /\ g <= b
+  \A t \in Slot, f \in Ballot : <<t, Opened(f)>> \in L /\ b < f =>
+    \E u \in Slot, g \in Ballot : <<u, Opened(g)>> \in L /\ t < u /\ g <= b
 
 \* A president proposes where it knows who governs.
 MayProposeIn(n, s) == \A i \in Slot : <<i, s>> \in InForce => i \in Slots(ledger[n])
@@ -177,7 +177,7 @@ MayProposeIn(n, s) == \A i \in Slot : <<i, s>> \in InForce => i \in Slots(ledger
 MayOpenIn(s, plan) == Slots(plan) \subseteq Below(s)
 
 \* A president changes the voters only after it has opened.
-MayChangeIn(b, s, proposals) == \E t \in Below(s) : <<t, Opened[b]>> \in proposals
+MayChangeIn(b, s, proposals) == \E t \in Below(s) : <<t, Opened(b)>> \in proposals
 
 \* Slot s is the next in the ledger of n.
 IsNext(n, s) == s \in Unknown(n) /\ Below(s) \subseteq Slots(ledger[n])
@@ -250,8 +250,8 @@ IsRecovery(n, b, N, plan) ==
 \* What ballot b may carry in slot s: what its plan has there; else its Opened, a change, or anything else.
 Fits(b, s, d, plan, proposals) ==
   IF s \in Slots(plan) THEN <<s, d>> \in plan
-  ELSE /\ \A f \in Ballot : d = Opened[f] => f = b /\ MayOpenIn(s, plan)
-       /\ \A C \in Configuration : d = Configure[C] => MayChangeIn(b, s, proposals)
+  ELSE /\ \A f \in Ballot : d = Opened(f) => f = b /\ MayOpenIn(s, plan)
+       /\ \A C \in Configuration : d = Configure(C) => MayChangeIn(b, s, proposals)
 
 \* The president n may propose d in slot s.
 MayPropose(n, b, s, d) == s \in Unknown(n) /\ MayProposeIn(n, s) /\ Fits(b, s, d, again'[b], proposed'[b])

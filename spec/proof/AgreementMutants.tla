@@ -24,10 +24,10 @@ NeverMindCatchUp(n, b, N) == TRUE
 LowestVote(e, c) == TRUE
 
 \* Votes of the very ballot that opened count as void.
-TooManyVoid(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened[f]>> \in L /\ t < s /\ c <= f /\ f <= b
+TooManyVoid(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened(f)>> \in L /\ t < s /\ c <= f /\ f <= b
 
 \* An Opened makes votes void in the slots before it too.
-VoidBeforeOpened(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened[f]>> \in L /\ c < f /\ f <= b
+VoidBeforeOpened(L, b, s, c) == \E t \in Slot, f \in Ballot : <<t, Opened(f)>> \in L /\ c < f /\ f <= b
 
 \* A president opens in a gap between the decrees that it proposes again.
 OpenInAGap(s, plan) == TRUE

@@ -72,7 +72,7 @@ PROPOSAL_FITS == \A b \in Ballot : \A <<s, d>> \in proposed[b] : Fits(b, s, d, a
 
 \* An Opened that is proposed again was proposed by its own ballot, which is lower.
 OPENED_IS_OWN == \A b, f \in Ballot, t \in Slot :
-                   <<t, Opened[f]>> \in again[b] => f < b /\ <<t, Opened[f]>> \in proposed[f]
+                   <<t, Opened(f)>> \in again[b] => f < b /\ <<t, Opened(f)>> \in proposed[f]
 
 \* A president has heard a quorum of each configuration that, as far as it knew, was still to govern.
 HEARD_GOVERNORS == \A b \in presided : HearsGovernors(knew[b], heard[b])
@@ -84,7 +84,7 @@ HEARD_PLANNED == \A b \in presided : HearsPlanned(again[b], heard[b])
 NOT_OVER == \A b \in Ballot : NotOver(knew[b], b)
 
 \* Ballot e has opened in slot s or before it, so it found nothing to propose again in s.
-HasOpened(e, s) == \E t \in Through(s) : <<t, Opened[e]>> \in proposed[e]
+HasOpened(e, s) == \E t \in Through(s) : <<t, Opened(e)>> \in proposed[e]
 
 \* A president does not overlook the vote of a node that it heard. It follows that vote or a
 \* higher one; or a higher ballot has opened, and the vote is void. That ballot began before it.
@@ -134,7 +134,7 @@ Inv == /\ B1 /\ NOT_BEGUN /\ PRESIDENT_KNOWS /\ PREFIX /\ KNEW_PREFIX /\ NO_GAP 
 \* Each Opened comes from its own ballot, and no lower ballot proposes it.
 LEMMA OpenedHasOrigin == Inv =>
   \A b, f \in Ballot, t \in Slot :
-    <<t, Opened[f]>> \in proposed[b] => f <= b /\ <<t, Opened[f]>> \in proposed[f]
+    <<t, Opened(f)>> \in proposed[b] => f <= b /\ <<t, Opened(f)>> \in proposed[f]
 BY PROPOSAL_FITS, OPENED_IS_OWN
 
 \* From the slot of its Opened on, a president knew nothing and had nothing to propose again.
@@ -185,7 +185,7 @@ HIDE DEF Inherited, HasReached, Carries, Hears, Answers, Decides
 LEMMA HearsGovernor == Inv =>
   \A b \in presided, s \in Slot, C \in Configuration :
     /\ s \notin Slots(knew[b]) /\ Governs(chosen, s, C)
-    /\ \A i \in Slot : Decides(i, C, s) => <<i, Configure[C]>> \in knew[b] \cup again[b]
+    /\ \A i \in Slot : Decides(i, C, s) => <<i, Configure(C)>> \in knew[b] \cup again[b]
     => Hears(b, C)
 BY HEARD_GOVERNORS, HEARD_PLANNED, KNEW_PREFIX DEF Hears, Decides
 
@@ -198,21 +198,21 @@ BY HearsGovernor, ALPHA DEF Inherited, Decides
 \* If a made a change of its own, a lower ballot that gets there began with the Opened of a in its ledger.
 LEMMA KnewOpened == Inv =>
   \A c \in Ballot, i, s \in Slot, C \in Configuration : \A a \in first[i] :
-    c < a /\ Decides(i, C, s) /\ <<i, Configure[C]>> \notin again[a] /\ HasReached(c, s)
-      => \E t \in Slot : <<t, Opened[a]>> \in proposed[a] /\ <<t, Opened[a]>> \in knew[c]
+    c < a /\ Decides(i, C, s) /\ <<i, Configure(C)>> \notin again[a] /\ HasReached(c, s)
+      => \E t \in Slot : <<t, Opened(a)>> \in proposed[a] /\ <<t, Opened(a)>> \in knew[c]
 BY FIRST, DECIDED, ONE_CHOSEN, ONE_DECREE, PROPOSAL_FITS, KNEW_PREFIX, PROPOSED_IN_TURN, OpenedHasOrigin, ALPHA
    DEF Decides, HasReached
 
 \* Once a has opened, only a higher ballot can be the first to choose an older Opened.
 LEMMA OnlyHigherReopens == Inv =>
   \A a, g \in Ballot, u \in Slot :
-    Inherited(u) /\ HasOpened(a, u) /\ <<u, Opened[g]>> \in chosen /\ g < a => \A x \in first[u] : a < x
+    Inherited(u) /\ HasOpened(a, u) /\ <<u, Opened(g)>> \in chosen /\ g < a => \A x \in first[u] : a < x
 BY NothingAfterOpened, FIRST, DECIDED, ONE_CHOSEN, PROPOSAL_FITS, DISTINCT DEF Inherited
 
 \* So a ballot that began although it knew the Opened of a higher one knew a choice of a still higher one.
 LEMMA KnewOfHigher == Inv =>
   \A a, c \in Ballot, s, t \in Slot :
-    /\ c < a /\ <<t, Opened[a]>> \in proposed[a] /\ <<t, Opened[a]>> \in knew[c]
+    /\ c < a /\ <<t, Opened(a)>> \in proposed[a] /\ <<t, Opened(a)>> \in knew[c]
     /\ InheritedBelow(s) /\ HasReached(c, s)
     => \E u \in Below(s) : u \in Slots(knew[c]) /\ \E x \in first[u] : a < x
 BY NOT_OVER, KNEW_PREFIX, PROPOSED_IN_TURN, FIRST, OnlyHigherReopens DEF HasReached

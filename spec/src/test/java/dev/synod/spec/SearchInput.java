@@ -73,7 +73,7 @@ record SearchInput(Path root) {
 
     /** The module's file; none if it is a standard module, which comes with TLC. */
     private Optional<Path> find(String module) {
-        var files = Stream.of("", "models", "mutants")
+        var files = Stream.of("", "models", "mutants", "proof")
                 .map(folder -> root.resolve(folder).resolve(module + ".tla"))
                 .filter(Files::exists)
                 .toList();

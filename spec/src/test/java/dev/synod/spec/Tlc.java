@@ -128,7 +128,8 @@ final class Tlc {
     }
 
     private static List<String> command(Length length, Expectation row, Path home) {
-        var library = String.join(File.pathSeparator, SPEC + "", SPEC + "/models", SPEC + "/mutants");
+        var library =
+                String.join(File.pathSeparator, SPEC + "", SPEC + "/models", SPEC + "/mutants", SPEC + "/proof");
         var command = new ArrayList<String>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 length.option,

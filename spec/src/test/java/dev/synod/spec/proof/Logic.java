@@ -14,7 +14,12 @@ import java.util.stream.IntStream;
 /** Writes sets and functions in first-order logic. It gives each bound variable a name of its own. */
 final class Logic {
 
+    private final Universe universe;
     private int variables;
+
+    Logic(Universe universe) {
+        this.universe = universe;
+    }
 
     static String call(String operator, String... operands) {
         return call(operator, List.of(operands));
@@ -41,6 +46,9 @@ final class Logic {
     String quantified(String quantifier, List<String> sorts, Function<List<Element>, String> body) {
         if (sorts.isEmpty()) {
             throw new IllegalArgumentException("the sort of the empty set is not known here");
+        }
+        if (universe.isFinite()) {
+            return call(quantifier.equals("forall") ? "and" : "or", universe.tuples(sorts).map(body).toList());
         }
         var bound = sorts.stream().map(sort -> new Element(sort, sort + "." + ++variables)).toList();
         var list = bound.stream().map(each -> call(each.text(), each.sort())).collect(Collectors.joining(" "));
@@ -96,8 +104,8 @@ final class Logic {
         }
         var old = (Mapping) function;
         var changed = except(old.at().apply(path.getFirst()), path.subList(1, path.size()), change);
-        return new Mapping(
-                old.sort(), each -> either(call("=", each.text(), path.getFirst().text()), changed, old.at().apply(each)));
+        var place = path.getFirst().text();
+        return new Mapping(old.sort(), each -> either(call("=", each.text(), place), changed, old.at().apply(each)));
     }
 
     static Relation union(Relation a, Relation b) {
@@ -112,8 +120,8 @@ final class Logic {
         if (a.sorts().size() != 1 || b.sorts().size() != 1) {
             throw new IllegalArgumentException("the factors of \\X must be sets of elements");
         }
-        return new Relation(
-                joined(a.sorts(), b.sorts()), each -> call("and", a.has(each.subList(0, 1)), b.has(each.subList(1, 2))));
+        var sorts = joined(a.sorts(), b.sorts());
+        return new Relation(sorts, each -> call("and", a.has(each.subList(0, 1)), b.has(each.subList(1, 2))));
     }
 
     static Relation listed(List<Meaning> members) {

@@ -43,6 +43,7 @@ final class Proof {
             State state,
             Set<String> hidden) {
 
+        /** The same goal, from other facts and with all definitions. */
         Obligation from(List<SemanticNode> otherFacts) {
             return new Obligation(name, otherFacts, step, goal, state, Set.of());
         }
@@ -65,7 +66,7 @@ final class Proof {
         assumptions = parts("Assumptions");
         citable.putAll(invariant);
         citable.putAll(assumptions);
-        Syntax.disjuncts(Syntax.definition(module, "Next")).forEach(this::addAction);
+        Syntax.disjuncts(Syntax.definition(module, "Next").getBody()).forEach(this::addAction);
         for (var statement : module.getTopLevel()) {
             if (statement instanceof UseOrHideNode hide && hide.getKind() == UseOrHideNode.HideKind) {
                 Arrays.stream(hide.defs).forEach(definition -> hidden.add(definition.getName().toString()));
@@ -88,8 +89,9 @@ final class Proof {
         return invariant;
     }
 
-    List<SemanticNode> assumptions() {
-        return List.copyOf(assumptions.values());
+    /** All that a proof may use: the assumptions and the whole invariant. */
+    List<SemanticNode> everything() {
+        return joined(List.copyOf(assumptions.values()), List.copyOf(invariant.values()));
     }
 
     Map<String, SemanticNode> actions() {
@@ -100,9 +102,16 @@ final class Proof {
         return obligations;
     }
 
+    Obligation obligation(String name) {
+        return obligations.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(module.getName() + " has no obligation " + name));
+    }
+
     private Map<String, SemanticNode> parts(String conjunction) {
         var parts = new LinkedHashMap<String, SemanticNode>();
-        for (var part : Syntax.conjuncts(Syntax.definition(module, conjunction))) {
+        for (var part : Syntax.conjuncts(Syntax.definition(module, conjunction).getBody())) {
             if (!operands(part).isEmpty() || parts.put(operator(part), part) != null) {
                 throw refusal(part, "each part of " + conjunction + " must be a name, and stand there once");
             }
@@ -141,7 +150,7 @@ final class Proof {
     }
 
     private SemanticNode fact(SemanticNode cited) {
-        if (operator(cited).equals("Induction")) {
+        if (List.of("TRUE", "Induction").contains(operator(cited))) {
             return cited;
         }
         return Optional.ofNullable(citable.get(operator(cited)))
@@ -149,7 +158,7 @@ final class Proof {
     }
 
     private void addInduction(String name, SemanticNode part) {
-        var init = Optional.of(Syntax.definition(module, "Init"));
+        var init = Optional.<SemanticNode>of(Syntax.definition(module, "Init").getBody());
         obligations.add(new Obligation("Init gives " + name, List.of(), init, part, State.BEFORE, Set.of()));
         var facts = joined(List.of(part), helpers.getOrDefault(name, List.of()));
         actions.forEach((action, step) -> obligations.add(

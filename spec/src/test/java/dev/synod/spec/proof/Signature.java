@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 
 /**
@@ -27,28 +28,19 @@ import tla2sany.semantic.SemanticNode;
  */
 final class Signature {
 
-    private static final String TOTAL_ORDER =
-            """
-            (declare-fun S.le (S S) Bool)
-            (assert (forall ((x S) (y S)) (or (S.le x y) (S.le y x))))
-            (assert (forall ((x S) (y S)) (=> (and (S.le x y) (S.le y x)) (= x y))))
-            (assert (forall ((x S) (y S) (z S)) (=> (and (S.le x y) (S.le y z)) (S.le x z))))""";
-
     private final SortedSet<String> sorts = new TreeSet<>();
-    private final List<String> declarations = new ArrayList<>();
+    private final SortedSet<String> ordered = new TreeSet<>();
+    private final List<String> symbols = new ArrayList<>();
     private final Map<String, Meaning> now = new HashMap<>();
     private final Map<String, Meaning> next = new HashMap<>();
     /** For a sort whose elements are sets, the sort of their members. */
     private final Map<String, String> members = new HashMap<>();
 
     Signature(ModuleNode module) {
-        var constants = Syntax.conjuncts(Syntax.definition(module, "Constants"));
+        var constants = Syntax.conjuncts(Syntax.definition(module, "Constants").getBody());
         Arrays.stream(module.getConstantDecls()).forEach(constant -> sorts.add(constant.getName().toString()));
         constants.stream().filter(line -> !describesSort(line)).forEach(line -> sorts.remove(subject(line)));
-        for (var sort : sorts) {
-            declarations.add("(declare-sort " + sort + " 0)");
-            now.put(sort, new Relation(List.of(sort), each -> "true"));
-        }
+        sorts.forEach(sort -> now.put(sort, new Relation(List.of(sort), each -> "true")));
         for (var line : constants) {
             if (describesSort(line)) {
                 describe(subject(line), operands(line).getLast());
@@ -57,18 +49,15 @@ final class Signature {
             }
         }
         next.putAll(now);
-        for (var line : Syntax.conjuncts(Syntax.definition(module, "TypeOK"))) {
+        for (var line : Syntax.conjuncts(Syntax.definition(module, "TypeOK").getBody())) {
             now.put(subject(line), declare(subject(line), line));
             next.put(subject(line), declare(subject(line) + ".next", line));
         }
     }
 
-    SortedSet<String> sorts() {
-        return sorts;
-    }
-
-    List<String> declarations() {
-        return declarations;
+    List<String> declarations(Universe universe) {
+        var types = joined(sorts.stream().map(universe::sort).toList(), ordered.stream().map(universe::order).toList());
+        return joined(types, symbols);
     }
 
     Optional<Meaning> before(String name) {
@@ -87,6 +76,9 @@ final class Signature {
     }
 
     private static String subject(SemanticNode line) {
+        if (operator(line).equals("$BoundedForall")) {
+            return subject(operands(line).getFirst());
+        }
         if (!List.of("\\in", "\\subseteq").contains(operator(line))) {
             throw Syntax.refusal(line, "a declaration is a name, then \\in or \\subseteq, then a type");
         }
@@ -100,7 +92,7 @@ final class Signature {
 
     private void describe(String sort, SemanticNode whole) {
         if (operator(whole).equals("Nat")) {
-            declarations.add(TOTAL_ORDER.replace("S", sort));
+            ordered.add(sort);
         } else {
             var member = sort(operands(whole).getFirst());
             members.put(sort, member);
@@ -109,9 +101,17 @@ final class Signature {
     }
 
     private Meaning declare(String name, SemanticNode line) {
+        if (operator(line).equals("$BoundedForall")) {
+            var domain = sort(((OpApplNode) line).getBdedQuantBounds()[0]);
+            var range = declared(name, List.of(domain), operands(line).getFirst());
+            return new Mapping(domain, each -> range.apply(List.of(each)));
+        }
+        return declared(name, List.of(), line).apply(List.of());
+    }
+
+    private Function<List<Element>, Meaning> declared(String name, List<String> parameters, SemanticNode line) {
         var type = operands(line).getLast();
-        var meaning = operator(line).equals("\\in") ? value(name, List.of(), type) : relation(name, List.of(), type);
-        return meaning.apply(List.of());
+        return operator(line).equals("\\in") ? value(name, parameters, type) : relation(name, parameters, type);
     }
 
     /** Declares a symbol with these parameters and this type, and says what it means for each list of arguments. */
@@ -148,6 +148,6 @@ final class Signature {
     }
 
     private void symbol(String name, List<String> parameters, String result) {
-        declarations.add("(declare-fun " + name + " (" + String.join(" ", parameters) + ") " + result + ")");
+        symbols.add("(declare-fun " + name + " (" + String.join(" ", parameters) + ") " + result + ")");
     }
 }

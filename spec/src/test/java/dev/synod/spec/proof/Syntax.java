@@ -26,7 +26,7 @@ final class Syntax {
 
     /** Parses a module, which may extend those in {@code spec/proof}. SANY keeps its state in static fields. */
     static synchronized ModuleNode parse(Path file) {
-        var folders = new String[] {file.getParent().toString(), PROOFS.toString()};
+        var folders = new String[] {file.resolveSibling("").toString(), PROOFS.toString()};
         var spec = new SpecObj(file.toString(), new SimpleFilenameToStream(folders));
         var said = new ByteArrayOutputStream();
         try {
@@ -40,10 +40,9 @@ final class Syntax {
         return spec.getExternalModuleTable().getRootModule();
     }
 
-    static SemanticNode definition(ModuleNode module, String name) {
+    static OpDefNode definition(ModuleNode module, String name) {
         return Optional.ofNullable(module.getOpDef(name))
-                .orElseThrow(() -> new IllegalArgumentException(module.getName() + " does not define " + name))
-                .getBody();
+                .orElseThrow(() -> new IllegalArgumentException(module.getName() + " does not define " + name));
     }
 
     /** The name of the operator that the node applies: of a definition, a variable, or one that is built in. */

@@ -56,8 +56,8 @@ final class Translation {
 
     private static final String AT = "@";
 
-    private final Logic logic = new Logic();
     private final SortedSet<String> declarations = new TreeSet<>();
+    private final Logic logic;
     private final Signature signature;
     private final Map<String, OpDefNode> replaced;
     private final Set<String> hidden;
@@ -66,7 +66,8 @@ final class Translation {
      * @param replaced what a mutant puts in the place of definitions
      * @param hidden predicates that are not expanded; Z3 then knows nothing of them but what the facts say
      */
-    Translation(Signature signature, Map<String, OpDefNode> replaced, Set<String> hidden) {
+    Translation(Signature signature, Universe universe, Map<String, OpDefNode> replaced, Set<String> hidden) {
+        this.logic = new Logic(universe);
         this.signature = signature;
         this.replaced = replaced;
         this.hidden = hidden;
@@ -76,12 +77,30 @@ final class Translation {
         return formula(node, new Scope(Map.of(), state));
     }
 
+    /** Says that the step is taken. The parameters of an action become constants, which a counterexample shows. */
+    String step(SemanticNode node) {
+        var scope = new Scope(Map.of(), State.BEFORE);
+        if (!operator(node).equals("$BoundedExists")) {
+            return formula(node, scope);
+        }
+        var parts = new ArrayList<String>();
+        for (var binder : binders((OpApplNode) node)) {
+            var range = set(binder.set(), scope);
+            var parameter = new Element(range.sorts().getFirst(), "step." + binder.variables().getFirst().getName());
+            declarations.add(call("declare-const", parameter.text(), parameter.sort()));
+            parts.add(range.has(List.of(parameter)));
+            scope = bind(binder, List.of(parameter), scope);
+        }
+        parts.add(formula(operands(node).getFirst(), scope));
+        return call("and", parts);
+    }
+
     /** Says that a step changes nothing of this. */
     String unchanged(SemanticNode node) {
         return unchanged(node, new Scope(Map.of(), State.BEFORE));
     }
 
-    /** The hidden predicates that the formulas so far have used. */
+    /** The parameters and hidden predicates that the formulas so far have used. */
     SortedSet<String> declarations() {
         return declarations;
     }
@@ -95,9 +114,14 @@ final class Translation {
             case OpApplNode application -> (scope.state() == State.BEFORE
                             ? signature.before(operator(node))
                             : signature.after(operator(node)))
+                    .map(symbol -> applied(symbol, operands(node), scope))
                     .orElseGet(() -> value(application, scope));
             default -> throw refusal(node, "this has no translation to first-order logic");
         };
+    }
+
+    private Meaning applied(Meaning symbol, List<SemanticNode> arguments, Scope scope) {
+        return arguments.isEmpty() ? symbol : ((Mapping) symbol).at().apply(element(arguments.getFirst(), scope));
     }
 
     private Meaning value(OpApplNode node, Scope scope) {
