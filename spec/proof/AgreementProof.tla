@@ -43,7 +43,7 @@ VOTE_BINDS == \A n \in Node : \A <<s, b>> \in votes[n] : s \in Slots(proposed[b]
 VOTE_KEPT == \A c \in Ballot, s \in Slot : \A n \in voted[c][s] :
                s \in snapshot[n] \/ \E e \in Ballot : c <= e /\ <<s, e>> \in votes[n]
 
-\* Whoever has sent a Promise is bound by it.
+\* A node that has sent a Promise is bound by it.
 PROMISE_BINDS == \A b \in Ballot, n \in Node :
                    n \in promises[b] \cup heard[b] \/ covered[b][n] # {} => b \in promised[n]
 
@@ -129,7 +129,7 @@ Inv == /\ B1 /\ NOT_BEGUN /\ PRESIDENT_KNOWS /\ PREFIX /\ KNEW_PREFIX /\ NO_GAP 
        /\ NOT_OVER /\ B3 /\ DECIDED /\ PAST_CHOSEN /\ FIRST /\ FIRST_BY_VOTES /\ OVERTAKEN /\ ONE_CHOSEN
 
 -----------------------------------------------------------------------------
-\* What follows from the invariant: Opened
+\* What follows from the invariant at once
 
 \* Each Opened comes from its own ballot, and no lower ballot proposes it.
 LEMMA OpenedHasOrigin == Inv =>
@@ -249,7 +249,8 @@ BY HearsWhoAnswers, ANSWER_IS_LATE, B2 DEF Carries, Hears, Answers
 
 \* The president of b had to propose again what a lower ballot carries in s, unless it knew the slot.
 Safe(b, s) == \A c \in Ballot, d \in Decree :
-                c < b /\ s \notin Slots(knew[b]) /\ <<s, d>> \in proposed[c] /\ Carries(c, s, b) => <<s, d>> \in again[b]
+                c < b /\ s \notin Slots(knew[b]) /\ <<s, d>> \in proposed[c] /\ Carries(c, s, b)
+                  => <<s, d>> \in again[b]
 
 SafeIfInherited(b) == b \in presided => \A s \in Slot : InheritedBelow(s) => Safe(b, s)
 

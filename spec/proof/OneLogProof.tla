@@ -21,7 +21,8 @@ RENEWED_IS_PAST == \A j \in committed : \A t \in renewed[j] : t <= now
 COUNTS_LATE == \A r \in Replica : \A j \in applied[r] : \A t \in renewed[j] : t <= since[r]
 
 \* So each renewal that the writer of an expiry had applied has lapsed.
-DUE_LAPSED == \A k \in due : k \in committed /\ \A j \in before[k] \cup {k} : \A t \in renewed[j] : <<t, now>> \in Lapsed
+DUE_LAPSED == \A k \in due : /\ k \in committed
+                             /\ \A j \in before[k] \cup {k} : \A t \in renewed[j] : <<t, now>> \in Lapsed
 
 Inv == /\ LOG_IS_CHAIN /\ PREFIX /\ LOST_IS_PAST /\ TOKEN_GROWS
        /\ BEFORE_COMMITTED /\ RENEWED_IS_PAST /\ COUNTS_LATE /\ DUE_LAPSED /\ LIVES_ITS_TTL

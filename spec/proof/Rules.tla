@@ -10,6 +10,7 @@
 (*                            part of Inv without such a line must be kept *)
 (*                            with no help.                                *)
 (*                                                                         *)
+(* HIDE DEF keeps a definition from Z3, but where a lemma names it by DEF. *)
 (* After BY may stand a part of Inv or of Assumptions, an earlier lemma,   *)
 (* or an instance of Induction. Of numbers, Z3 is told only that they are  *)
 (* totally ordered.                                                        *)

@@ -71,6 +71,17 @@ class ProofsTest {
         });
     }
 
+    @TestFactory
+    Stream<DynamicNode> thePageNamesEachLemmaAndEachPartOfTheInvariant() throws IOException {
+        var page = Files.readString(Syntax.PROOFS.resolve("../../docs/proof.md"));
+        return forEachModel(model -> {
+            var proof = model.proof();
+            var lemmas = proof.obligations().stream().filter(each -> each.step().isEmpty()).map(Obligation::name);
+            var names = Stream.concat(lemmas, proof.invariant().keySet().stream()).map(name -> "`" + name + "`");
+            return Stream.of(dynamicTest("docs/proof.md", () -> assertThat(page).contains(names.toList())));
+        });
+    }
+
     static Stream<DynamicNode> forEachModel(Function<ProvedModel, Stream<DynamicTest>> tests) {
         return ProvedModel.ALL.stream().map(model -> dynamicContainer(model.name(), tests.apply(model)));
     }
