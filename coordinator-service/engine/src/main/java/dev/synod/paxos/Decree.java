@@ -31,7 +31,8 @@ public sealed interface Decree {
      * not count there.
      *
      * <p>So a node that has applied it knows the outcome of every request of earlier presidents: it was applied before,
-     * or never will be.
+     * or never will be. That needs a president that has chosen its {@code Opened} itself. If another has chosen it,
+     * such a request may still follow, but this president has taken no requests, so none is applied twice.
      */
     record Opened(Ballot ballot) implements Decree {
 

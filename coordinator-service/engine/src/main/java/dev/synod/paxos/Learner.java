@@ -79,8 +79,8 @@ final class Learner {
         ledger.add(decree);
         switch (decree) {
             case Decree.Opened(Ballot ballot) -> {
-                PaxosInvariant.OPENED.check(
-                        opened.isBelow(ballot), () -> ballot + " opens in " + slot + " after " + opened);
+                // It may be lower than the last one: a still higher ballot has then proposed it again.
+                PaxosInvariant.OPENED.check(!opened.equals(ballot), () -> ballot + " opens again in " + slot);
                 opened = ballot;
             }
             case Decree.Reconfigured change -> configurations.chosen(slot, change.configuration());

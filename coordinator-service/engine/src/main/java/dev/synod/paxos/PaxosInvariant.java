@@ -22,7 +22,7 @@ public enum PaxosInvariant implements Invariant {
     /** No slot ever has two chosen decrees. Source: Paxos Made Simple, section 2.1. */
     AGREEMENT("no slot has two chosen decrees"),
     /**
-     * From the slot of {@link Decree.Opened} on, nothing is chosen in a lower ballot, so no lower one opens there.
+     * From the slot of {@link Decree.Opened} on, nothing is chosen in a lower ballot, and a ballot opens once.
      * Spec: {@code MultiPaxos.tla}.
      */
     OPENED("from the slot on in which a ballot has opened, nothing is chosen in a lower one"),

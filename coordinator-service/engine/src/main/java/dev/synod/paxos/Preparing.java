@@ -99,7 +99,7 @@ record Preparing(Ballot ballot, Map<Voter, Promise> promises, Map<Voter, Promise
      * Returns the decrees that this ballot must propose from {@code first} on: one for each slot, up to the last slot
      * in which a promise reports a vote that counts.
      *
-     * @param opened the highest ballot that opened in a slot below {@code first}. Votes of lower ballots do not count
+     * @param opened the last ballot that opened in a slot below {@code first}. Votes of lower ballots do not count
      */
     List<Decree> recovery(Slot first, Ballot opened) {
         var reported = new TreeMap<Slot, List<Vote>>();

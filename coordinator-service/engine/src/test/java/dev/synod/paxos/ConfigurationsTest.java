@@ -259,19 +259,16 @@ class ConfigurationsTest {
         }
     }
 
-    /** Law OPENED: who reads that a lower ballot opened after a higher one reads no ledger of ours. */
+    /** Law OPENED: who reads that a ballot opened twice reads no ledger of ours. See also {@link OlderOpenedTest}. */
     @Test
-    void aBallotThatOpensAfterAHigherOneStopsWhoReadsIt() {
-        var lower = List.<Decree>of(new Decree.Opened(new Ballot(5, ONE)), new Decree.Opened(new Ballot(4, THREE)));
+    void aBallotThatOpensTwiceStopsWhoReadsIt() {
         var again = List.<Decree>of(new Decree.Opened(new Ballot(5, ONE)), new Decree.Opened(new Ballot(5, ONE)));
         var higher = List.<Decree>of(new Decree.Opened(new Ballot(5, ONE)), new Decree.Opened(new Ballot(5, THREE)));
 
-        for (var decrees : List.of(lower, again)) {
-            var node = founded(TWO, List.of(ONE, TWO, THREE));
-            assertThatThrownBy(() -> node.received(ONE, new Chosen(new Slot(1), decrees, new Slot(2))))
-                    .isInstanceOf(InvariantViolation.class)
-                    .hasMessageStartingWith("OPENED: ");
-        }
+        var misled = founded(TWO, List.of(ONE, TWO, THREE));
+        assertThatThrownBy(() -> misled.received(ONE, new Chosen(new Slot(1), again, new Slot(2))))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageStartingWith("OPENED: ");
         var node = founded(TWO, List.of(ONE, TWO, THREE));
         node.received(ONE, new Chosen(new Slot(1), higher, new Slot(2)));
         assertThat(node.chosenThrough()).isEqualTo(new Slot(2));

@@ -92,6 +92,11 @@ public final class PendingCommands {
             this.validity = validity;
             this.arrivedAt = arrivedAt;
         }
+
+        /** A command of an earlier ballot counts too: it may follow an opening, see {@link Decree.Opened}. */
+        boolean wasSent() {
+            return sentIn.isPresent() || wasSentInEarlierBallot;
+        }
     }
 
     /** A command to propose, and its request number. */
@@ -355,7 +360,7 @@ public final class PendingCommands {
      * it cannot know their outcome.
      */
     public void ledgerSkipped() {
-        failAll(request -> request.sentIn.isPresent(), new Answer.Unknown<>());
+        failAll(Pending::wasSent, new Answer.Unknown<>());
     }
 
     private @Nullable Pending remove(long number) {
@@ -393,15 +398,12 @@ public final class PendingCommands {
         }
     }
 
-    /**
-     * Ends a request whose time limit is over. If it was sent in the current ballot, its outcome is unknown. Otherwise
-     * it had no effect.
-     */
+    /** Ends a request whose time limit is over. If it was sent, its outcome is unknown. Otherwise it had no effect. */
     void timeOut(long number) {
         var request = remove(number);
         if (request != null) {
             Answer<Outcome> notSent = isThrottled.getAsBoolean() ? new Answer.Overloaded<>() : new Answer.NoQuorum<>();
-            request.answer.complete(request.sentIn.isPresent() ? new Answer.Unknown<>() : notSent);
+            request.answer.complete(request.wasSent() ? new Answer.Unknown<>() : notSent);
         }
     }
 }

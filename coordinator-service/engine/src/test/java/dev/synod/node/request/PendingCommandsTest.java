@@ -77,6 +77,22 @@ class PendingCommandsTest {
         assertThat(answers.getFirst()).isCompletedWithValueMatching(answer -> answer instanceof Answer.Unknown);
     }
 
+    /** A ballot above the second may have proposed them again, behind its opening. See {@code OlderOpenedTest}. */
+    @Test
+    void whatWasSentBeforeAnOpeningIsStillOfUnknownOutcome() {
+        begin(0, Validity.FOR_A_CLIENT);
+        begin(1, Validity.FOR_A_CLIENT);
+        pendingCommands.presidencyOpened(FIRST);
+        assertThat(pendingCommands.takeUnsent(2, Admitted.ALL, 0)).hasSize(2);
+        pendingCommands.presidencyOpened(SECOND);
+
+        pendingCommands.timeOut(0);
+        pendingCommands.ledgerSkipped();
+
+        assertThat(answers).allSatisfy(
+                answer -> assertThat(answer).isCompletedWithValueMatching(it -> it instanceof Answer.Unknown));
+    }
+
     /** Each copy of a large event made a slow president slower. */
     @Test
     void aSlowPresidentGetsFewCopies() {
