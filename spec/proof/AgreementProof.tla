@@ -25,9 +25,6 @@ PREFIX == \A n \in Node : ledger[n] \subseteq chosen /\ NoGap(Slots(ledger[n]))
 \* So is what a president knew.
 KNEW_PREFIX == \A b \in Ballot : knew[b] \subseteq chosen /\ NoGap(Slots(knew[b]))
 
-\* Slots are chosen in their order.
-NO_GAP == NoGap(Slots(chosen))
-
 \* A node knows what its snapshot stands for.
 SNAPSHOT_KNOWN == \A n \in Node : snapshot[n] \subseteq Slots(ledger[n])
 
@@ -123,7 +120,7 @@ OVERTAKEN == \A r, s \in Slot, c \in Ballot : \A a \in first[r] :
 \* No slot has two chosen decrees.
 ONE_CHOSEN == OnePerSlot(chosen)
 
-Inv == /\ B1 /\ NOT_BEGUN /\ PRESIDENT_KNOWS /\ PREFIX /\ KNEW_PREFIX /\ NO_GAP /\ SNAPSHOT_KNOWN
+Inv == /\ B1 /\ NOT_BEGUN /\ PRESIDENT_KNOWS /\ PREFIX /\ KNEW_PREFIX /\ SNAPSHOT_KNOWN
        /\ ANSWERS_PROPOSAL /\ VOTE_BINDS /\ VOTE_KEPT /\ PROMISE_BINDS /\ TELLS_TRUTH /\ P1A /\ ANSWER_IS_LATE
        /\ ONE_DECREE /\ PROPOSED_IN_TURN /\ PROPOSAL_FITS /\ OPENED_IS_OWN /\ HEARD_GOVERNORS /\ HEARD_PLANNED
        /\ NOT_OVER /\ B3 /\ DECIDED /\ PAST_CHOSEN /\ FIRST /\ FIRST_BY_VOTES /\ OVERTAKEN /\ ONE_CHOSEN
@@ -147,7 +144,11 @@ LEMMA ChosenByFirst == Inv =>
   \A <<s, d>> \in chosen : \E a \in first[s] : <<s, d>> \in proposed[a]
 BY FIRST, DECIDED, ONE_CHOSEN
 
-\* That ballot knew neither this slot nor a later one.
+\* That ballot knew all slots below, so what is chosen has no gap.
+LEMMA ChosenInOrder == Inv => NoGap(Slots(chosen))
+BY FIRST, DECIDED, KNEW_PREFIX
+
+\* When it began, it knew neither this slot nor a later one.
 LEMMA FirstDidNotKnow == Inv =>
   \A r, s \in Slot : \A a \in first[r] : a \in presided /\ (r <= s => s \notin Slots(knew[a]))
 BY FIRST, DECIDED, NOT_BEGUN, PROPOSED_IN_TURN, KNEW_PREFIX
@@ -298,7 +299,7 @@ LEMMA ChoosesOldOrNext == Inv =>
     <<s, d>> \in proposed[b] /\ InOrder(n, s) /\ Governs(ledger[n], s, C) /\ HasQuorum(C, Accepted(b, s))
       => \/ <<s, d>> \in chosen
          \/ Slots(chosen) \subseteq Below(s) /\ Governs(chosen, s, C) /\ HasQuorum(C, voted[b][s])
-BY NoRival, KnowsWhoGoverns, PRESIDENT_KNOWS, NO_GAP, ANSWER_IS_LATE DEF HasReached
+BY NoRival, KnowsWhoGoverns, PRESIDENT_KNOWS, ChosenInOrder, ANSWER_IS_LATE DEF HasReached
 
 -----------------------------------------------------------------------------
 \* Each step keeps the invariant
@@ -307,10 +308,9 @@ Kept(P) == Inv /\ Next => P'
 
 LEMMA Kept(NOT_BEGUN)        BY B1
 LEMMA Kept(PRESIDENT_KNOWS)  BY B1, NOT_BEGUN
-LEMMA Kept(PREFIX)           BY NO_GAP, DECIDED, PROPOSED_IN_TURN, ONE_DECREE
+LEMMA Kept(PREFIX)           BY ChosenInOrder, DECIDED, PROPOSED_IN_TURN, ONE_DECREE
 LEMMA Kept(KNEW_PREFIX)      BY PREFIX
-LEMMA Kept(NO_GAP)           BY PREFIX
-LEMMA Kept(SNAPSHOT_KNOWN)   BY PREFIX, NO_GAP
+LEMMA Kept(SNAPSHOT_KNOWN)   BY PREFIX, ChosenInOrder
 LEMMA Kept(VOTE_KEPT)        BY VOTE_BINDS
 LEMMA Kept(TELLS_TRUTH)      BY VOTE_BINDS
 LEMMA Kept(P1A)              BY VOTE_KEPT, SNAPSHOT_KNOWN, PROMISE_BINDS
