@@ -225,6 +225,7 @@ class OnCallInBrowserTest {
         assertThat(page.locator("tr[data-key='3']")).containsText("does not answer");
         assertThat(page.locator("tr[data-key='2'] button")).hasText("Make it president");
         assertThat(button(page, "Make it president")).hasCount(1);
+        assertThat(page.locator("tr[data-key='2'] td").nth(1)).hasText("no"); // it is not behind
     }
 
     @ParameterizedTest

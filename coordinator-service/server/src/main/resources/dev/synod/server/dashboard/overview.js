@@ -133,8 +133,8 @@ function state(member, cluster) {
 
 /** In decrees. Each node knows it of itself, and the president of all. */
 function behind(member, cluster) {
-  const applied = member.id === cluster.self ? cluster.appliedThrough : member.appliedThrough;
-  if (applied === null || (cluster.president !== cluster.self && member.id !== cluster.self)) {
+  const applied = member.id === cluster.self ? cluster.appliedThrough : member.chosenThrough;
+  if (isLost(member, cluster) || applied === 0 || (cluster.president !== cluster.self && member.id !== cluster.self)) {
     return '';
   }
   const count = Math.max(0, cluster.chosenThrough - applied);

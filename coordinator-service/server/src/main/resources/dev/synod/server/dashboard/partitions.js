@@ -79,8 +79,8 @@ function owners({group, instances}) {
   const keys = (/** @type {Claim[]} */ claims) => claims.map(({key}, i) =>
     [i === 0 ? null : ', ', link('election', `${group}:partitions:${key}`, key)]);
   return byInstance(instances, [
-    {title: 'Owns', cell: ({claims}) => element('span', {}, keys(claims.filter(isOwned)))},
-    {title: 'Waits for', cell: ({claims}) => element('span', {}, keys(claims.filter((claim) => !isOwned(claim))))},
+    {title: 'Owns', cell: ({claims}) => keys(claims.filter(isOwned))},
+    {title: 'Waits for', cell: ({claims}) => keys(claims.filter((claim) => !isOwned(claim)))},
   ]);
 }
 

@@ -14,12 +14,12 @@ const EXPLAINED = ['lock', 'election', 'job'];
  * @param {object} thing
  * @param {string} thing.kind such as `lock`
  * @param {string} thing.path of the API, such as `/v1/locks/ledger`
- * @param {function(): Promise<object>} thing.read reads its state, if that is not simply at `path`
+ * @param {function(): Promise<object>} [thing.read] reads its state, if that is not simply at `path`
  * @param {string} thing.topic where its history is
  * @param {string} thing.key of the events in its history
  * @param {function(any): Array} thing.state the present state, from what the API answers
- * @param {function(any): Array} thing.operations the operator's buttons
- * @param {function(any): Array} thing.below more of the state, in the full width of the page
+ * @param {function(any): Array} [thing.operations] the operator's buttons
+ * @param {function(any): Array} [thing.below] more of the state, in the full width of the page
  * @returns {function()} ends it
  */
 export function showThing(main, route, api, thing) {
