@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Whoever is on call sees what a job did and did not do, and repairs it. */
+/** Somebody on call sees what a job did and did not do, and repairs it. */
 @RestDoorTest
 class JobsInBrowserTest {
 
