@@ -46,7 +46,8 @@ function all(main, route, api) {
 
 /** @type {typeof show} */
 function one(main, route, api) {
-  return showThing(main, route, api, {
+  // The JSDoc of showThing demands its optional parts too, and knows the API's answer only as an object.
+  return showThing(main, route, api, /** @type {any} */ ({
     kind: 'election',
     path: `/v1${api.path('partitions', route.name)}`,
     topic: 'synod.elections',
@@ -60,7 +61,7 @@ function one(main, route, api) {
     below: (/** @type {Group} */ group) => (group.instances.length === 0 ? [] : [
       element('section', {}, element('h2', {}, 'Who owns what'), element('div', {class: 'table cards'}, owners(group))),
     ]),
-  });
+  }));
 }
 
 /** @param {Instance} instance */
