@@ -49,8 +49,8 @@ public final class Benchmark implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "DURATION",
-            defaultValue = "45s",
-            description = "load before the measurement, for Synod and for ZooKeeper; a third of it for each other")
+            defaultValue = "60s",
+            description = "load before the measurement, for Synod and for ZooKeeper; a quarter of it for each other")
     private Duration warmUp = Duration.ZERO;
 
     @Option(names = "--rounds", paramLabel = "N", description = "turns of each trial, and starts of the application")

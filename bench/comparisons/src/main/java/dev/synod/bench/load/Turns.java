@@ -30,7 +30,7 @@ public final class Turns implements AutoCloseable {
     /**
      * How long to measure.
      *
-     * @param warmUp for each system whose servers are JVMs, shared by its trials. Any other gets a third
+     * @param warmUp for each system whose servers are JVMs, shared by its trials. Any other gets a quarter
      */
     public record Plan(Duration warmUp, int rounds, Duration turn) {}
 
@@ -71,7 +71,7 @@ public final class Turns implements AutoCloseable {
         var contender = trial.contender();
         long sharing = all.stream().filter(other -> other.contender().system().equals(contender.system())).count();
         var cold = new Figures();
-        turn(trial, plan.warmUp().dividedBy(sharing * WARM_ROUNDS * (contender.warmsUpSlowly() ? 1 : 3)), cold);
+        turn(trial, plan.warmUp().dividedBy(sharing * WARM_ROUNDS * (contender.warmsUpSlowly() ? 1 : 4)), cold);
         figures.lostUpdates += cold.lostUpdates;
         figures.failures.addAndGet(cold.failures());
     }

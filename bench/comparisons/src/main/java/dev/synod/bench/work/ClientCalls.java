@@ -1,5 +1,6 @@
 package dev.synod.bench.work;
 
+import dev.synod.api.event.CursorRequest;
 import dev.synod.bench.load.Contender;
 import dev.synod.bench.load.Traffic;
 import dev.synod.bench.load.Work;
@@ -7,6 +8,7 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
+import dev.synod.client.SynodClient;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -91,6 +93,8 @@ public final class ClientCalls {
         return contender("page of " + size + " events", application -> {
             var events = application.getBean(Events.class);
             var topic = Unique.name("page");
+            // The cursor keeps the events if memory gets short.
+            application.getBean(SynodClient.class).putCursor(topic, "bench", new CursorRequest(Optional.of(0L)), false);
             for (int event = 0; event < size; event++) {
                 events.publish(topic, new Events.Publication("written", Optional.empty(), RestCalls.PAGED));
             }

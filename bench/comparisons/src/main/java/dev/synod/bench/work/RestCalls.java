@@ -106,9 +106,11 @@ public final class RestCalls {
         });
     }
 
-    /** Returns the name of a new topic with so many events. */
+    /** Returns the name of a new topic with so many events. Its cursor keeps them if memory gets short. */
     static String topicWith(SynodNodes nodes, int events) throws IOException {
         var topic = Unique.name("page");
+        var cursor = Map.of("sequence", 0);
+        nodes.http().send("PUT", nodes.url(0), "/v1/topics/" + topic + "/consumers/bench", cursor);
         var event = Map.of("session", session(nodes, 0), "type", "written", "data", PAGED);
         nodes.http().send("POST", nodes.url(0), "/v1/topics/" + topic + "/events", Collections.nCopies(events, event));
         return topic;
