@@ -54,7 +54,8 @@ final class Starts {
         for (int figure = 0; figure < FIGURES.size(); figure++) {
             double before = without.figures().get(figure).median();
             double after = with.figures().get(figure).median();
-            Tables.line(FIGURES.get(figure), Tables.whole(before), Tables.whole(after), Tables.whole(after - before));
+            Tables.line(
+                    FIGURES.get(figure), Tables.rounded(before), Tables.rounded(after), Tables.rounded(after - before));
         }
     }
 

@@ -26,8 +26,8 @@ final class Tables {
                 "processor time for a call, µs", "failed", "lost updates");
         results.forEach((name, figures) -> line(
                 name,
-                whole(figures.rates().median()),
-                whole(figures.rates().percentile(0)) + " to " + whole(figures.rates().percentile(100)),
+                rounded(figures.rates().median()),
+                rounded(figures.rates().percentile(0)) + " to " + rounded(figures.rates().percentile(100)),
                 exact(figures.latencies().median()),
                 exact(figures.latencies().percentile(99)),
                 processorTime(figures.microsPerCall()),
@@ -58,7 +58,7 @@ final class Tables {
 
     private static String rateAndTail(Map<String, Figures> results, Trial trial) {
         double tail = Objects.requireNonNull(results.get(trial.name())).latencies().percentile(99);
-        return String.format(Locale.ROOT, "%s (%.1f)", whole(rate(results, trial)), tail);
+        return String.format(Locale.ROOT, "%s (%.1f)", rounded(rate(results, trial)), tail);
     }
 
     static void servers(List<ServerGroup> groups) throws IOException {
@@ -78,8 +78,8 @@ final class Tables {
         System.out.println(Stream.of(cells).map(String::valueOf).collect(Collectors.joining(" | ", "| ", " |")));
     }
 
-    static String whole(double value) {
-        return String.format(Locale.ROOT, "%,.0f", value);
+    static String rounded(double value) {
+        return String.format(Locale.ROOT, value < 10 ? "%.1f" : "%,.0f", value);
     }
 
     /** A command that starts a JVM has less than a hundredth of the rate of a request. */
