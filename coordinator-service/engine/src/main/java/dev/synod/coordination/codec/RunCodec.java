@@ -12,7 +12,7 @@ public final class RunCodec {
     private static final int ABANDONED = 3;
 
     /** Comes before the state of a run that was repeated by force, which feature level 11 does not know. */
-    private static final int ROUND = 4;
+    private static final int ROUND = 12;
 
     private RunCodec() {}
 

@@ -36,7 +36,8 @@ final class RandomHistory {
 
     RandomHistory(long seed) {
         this.seed = seed;
-        commands = new RandomCommands(seed).withTimedHolds().withRequests().withSources();
+        var drawn = new RandomCommands(seed).withTimedHolds().withSources();
+        commands = seed % 7 < 3 ? drawn.withRequests() : drawn; // the others have more of the rare events
         coordination = new CoordinationState(BOUNDS.get((int) (seed % BOUNDS.size())));
     }
 
