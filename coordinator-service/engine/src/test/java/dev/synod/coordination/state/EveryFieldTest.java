@@ -142,7 +142,7 @@ class EveryFieldTest {
             var token = new FencingToken(play.position().number());
             play.say(new Command.FinishRun(job, Instant.EPOCH, token, RunView.Verdict.FAILED, Optional.empty()));
             play.say(new Command.DeleteJob(job));
-            play.say(new Command.PauseJob(job, "its work is done", "owner of " + job));
+            play.say(new Command.PauseJob(job, job + " is done", "owner of " + job));
         }
         return play.coordination;
     }
