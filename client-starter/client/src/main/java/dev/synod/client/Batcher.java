@@ -42,7 +42,7 @@ public final class Batcher<C, A> {
 
         /** A loop that takes a lock again does so within the linger, and a usual answer comes within the hold-back. */
         public static <C> Limits<C> usual(ToIntFunction<C> size, int largest) {
-            return new Limits<>(size, largest, Duration.ofMillis(10), Duration.ofNanos(200_000));
+            return new Limits<>(size, largest, Duration.ofMillis(10), Duration.ofMillis(1));
         }
     }
 
@@ -94,15 +94,26 @@ public final class Batcher<C, A> {
      * acquire of a loop then share a batch, and no other release is late.
      */
     public CompletableFuture<A> tell(C command) {
+        lock.lock();
+        try {
+            var linger = hadCompany ? limits.linger() : Duration.ZERO;
+            companyUntil = System.nanoTime() + limits.linger().toNanos();
+            hadCompany = false;
+            return tell(command, linger);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Sends a command in another thread: with the next batch, or by itself after {@code linger}. */
+    public CompletableFuture<A> tell(C command, Duration linger) {
         var entry = entry(command);
         lock.lock();
         try {
-            long now = System.nanoTime();
-            companyUntil = now + limits.linger().toNanos();
-            if (pending.isEmpty()) {
-                lingersUntil = hadCompany ? companyUntil : now;
+            long until = System.nanoTime() + linger.toNanos();
+            if (pending.isEmpty() || until - lingersUntil < 0) {
+                lingersUntil = until;
             }
-            hadCompany = false;
             add(entry);
             watch();
         } finally {

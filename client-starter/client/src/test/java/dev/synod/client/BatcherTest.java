@@ -105,6 +105,17 @@ class BatcherTest {
     }
 
     @Test
+    void aCommandThatMayLingerLeavesWithTheNextThatMayNot() throws InterruptedException {
+        var batcher = batcher(NEVER, threads);
+
+        var postponed = batcher.tell("a", NEVER);
+        var unused = batcher.tell("b", Duration.ZERO);
+
+        assertThat(postponed.join()).isEqualTo("a!");
+        assertThat(sent.take().commands()).containsExactly("a", "b");
+    }
+
+    @Test
     void aWithdrawnCommandIsNotSent() throws InterruptedException {
         var batcher = batcher(NEVER, threads);
         var first = underWay(batcher);

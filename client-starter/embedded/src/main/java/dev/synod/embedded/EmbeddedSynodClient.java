@@ -257,10 +257,15 @@ public final class EmbeddedSynodClient implements SynodClient {
 
     @Override
     public Hold acquire(String lock, String hold, HoldRequest request) {
-        return waiting(request, request.waitAtMost(), request::withWait, asked -> once(context -> {
+        return waiting(request, request.waitAtMost(), request::withWait, asked -> once(context ->
+                afterReleases(() -> locks.acquire(lock, hold, asked, context))));
+    }
+
+    private <T> T afterReleases(Supplier<Deferred<T>> request) {
+        return connection.node().together(() -> {
             releases.flush();
-            return locks.acquire(lock, hold, asked, context).await();
-        }));
+            return request.get();
+        }).await();
     }
 
     /** A cluster in memory releases at once, so that a test sees the lock free when the call has returned. */

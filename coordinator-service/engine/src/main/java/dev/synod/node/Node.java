@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One node of the cluster. Any thread may put inputs into its mailbox. One thread does all the work in {@link #turn}:
@@ -98,6 +99,9 @@ public final class Node implements ClusterNode, Transport.Inbox {
 
     /** Whether the next turn will probably be short, as far as the last one can tell. */
     private volatile boolean isQuick;
+
+    /** Whether the thread is within {@link #together}. */
+    private final ThreadLocal<Boolean> isGathering = ThreadLocal.withInitial(() -> false);
 
     private long statusFrom;
     private final AtomicReference<NodeStatus> status;
@@ -218,6 +222,19 @@ public final class Node implements ClusterNode, Transport.Inbox {
     public CompletableFuture<Answer<Outcome>> submit(Command command, Duration within) {
         var at = clock.wall();
         return ask(new CommandAnswer(), answer -> core.clients().submit(command, at, within, answer));
+    }
+
+    @Override
+    public <T> T together(Supplier<T> work) {
+        isGathering.set(true);
+        try {
+            return work.get();
+        } finally {
+            isGathering.set(false);
+            if (mailbox.size() > 0 && mailbox.isLoopAsleep()) {
+                askForTurn();
+            }
+        }
     }
 
     @Override
@@ -374,7 +391,7 @@ public final class Node implements ClusterNode, Transport.Inbox {
     /** As {@link Mailbox#put}, for the frequent inputs. */
     private void put(Runnable work, Runnable refused) {
         // A loop that is awake looks into its mailbox before it sleeps.
-        if (mailbox.add(work, refused) && mailbox.isLoopAsleep()) {
+        if (mailbox.add(work, refused) && mailbox.isLoopAsleep() && !isGathering.get()) {
             askForTurn();
         }
     }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Sends commands and reads to the node, waits on the request's thread, and converts the answers to results. */
 public final class NodeClient {
@@ -130,6 +131,11 @@ public final class NodeClient {
                 Outcome.Done.class::isInstance,
                 outcome -> outcome instanceof Outcome.Done ? Optional.of(Result.Done.DONE) : Optional.empty(),
                 request);
+    }
+
+    /** See {@link Coordinator#together}. */
+    public <T> T together(Supplier<T> work) {
+        return coordinator.together(work);
     }
 
     // ---- reads

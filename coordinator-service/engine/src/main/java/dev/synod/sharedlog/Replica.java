@@ -54,6 +54,10 @@ public final class Replica implements Coordinator {
             Runnable wake) {}
 
     private final ReentrantLock lock = new ReentrantLock();
+
+    /** Whether the thread is within {@link #together}. */
+    private final ThreadLocal<Boolean> isGathering = ThreadLocal.withInitial(() -> false);
+
     private final Ports ports;
     private final LogReader reader;
     private final AppliedState state;
@@ -171,6 +175,17 @@ public final class Replica implements Coordinator {
     }
 
     @Override
+    public <T> T together(Supplier<T> work) {
+        isGathering.set(true);
+        try {
+            return work.get();
+        } finally {
+            isGathering.set(false);
+            ports.wake().run();
+        }
+    }
+
+    @Override
     public <T> CompletableFuture<Answer<T>> read(Function<CoordinationState, T> query, Duration within) {
         return read(Optional.empty(), query, within);
     }
@@ -277,7 +292,7 @@ public final class Replica implements Coordinator {
                 take.accept(request);
             }
         });
-        if (!request.answer().isDone()) {
+        if (!request.answer().isDone() && !isGathering.get()) {
             ports.wake().run();
         }
         return request.answer();

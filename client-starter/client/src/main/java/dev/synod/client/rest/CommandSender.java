@@ -4,6 +4,7 @@ import dev.synod.client.Batcher;
 import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SynodException;
 import dev.synod.client.rest.Endpoint.Origin;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -61,31 +62,51 @@ final class CommandSender {
 
     /** As {@link Endpoint#send}, for a command that does not wait. */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
-        return send(request, request, context, Optional.empty());
+        return request.body().orElse("").length() > LARGEST // not worth a copy
+                ? endpoint.send(request, context)
+                : send(request, context, Optional.empty());
     }
 
-    /** @param withOthers takes the place of the request if that has company; it does not wait */
-    HttpAnswer send(ApiRequest request, ApiRequest withOthers, Optional<String> context, Optional<Follower> follower) {
-        var origin = endpoint.origin(context);
+    HttpAnswer send(ApiRequest request, Optional<String> context, Optional<Follower> follower) {
+        return send(command(request, request, context, follower), Duration.ZERO);
+    }
+
+    /**
+     * Sends an acquire that may wait.
+     *
+     * @param joining takes its place if it has company, and does not wait
+     * @param postponed how long it need not leave, since it cannot be granted before another command is sent
+     */
+    HttpAnswer acquire(ApiRequest request, ApiRequest joining, Optional<String> context, Duration postponed) {
+        return send(command(request, joining, context, Optional.empty()), postponed);
+    }
+
+    private HttpAnswer send(Command command, Duration postponed) {
         // An interrupt would close the connection of the others too.
-        if (Thread.currentThread().isInterrupted() || request.body().orElse("").length() > LARGEST) {
-            return endpoint.send(request, origin);
-        }
-        var json = CommandsJson.command(withOthers, origin) + json(follower);
-        return await(batcher.ask(new Command(request, origin, follower, json)))
-                .orElseGet(() -> endpoint.send(request, origin));
+        boolean goesAlone = Thread.currentThread().isInterrupted() || command.size() > LARGEST;
+        var answer = goesAlone
+                ? Optional.<HttpAnswer>empty()
+                : await(postponed.isZero() ? batcher.ask(command) : batcher.tell(command, postponed));
+        return answer.orElseGet(() -> endpoint.send(command.request(), command.origin()));
     }
 
-    /** Returns at once. The answer is empty, or fails, if the command needs another try. */
+    /**
+     * Returns at once. The answer is empty, or fails, if the release needs another try.
+     *
+     * @param isAwaited whether somebody waits for its lock, so that it must not linger
+     */
     CompletableFuture<Optional<HttpAnswer>> begin(
-            ApiRequest request, Optional<String> context, Optional<Follower> follower) {
-        var origin = endpoint.origin(context);
-        var json = CommandsJson.command(request, origin) + json(follower);
-        return batcher.tell(new Command(request, origin, follower, json)).thenApply(Outcome::get);
+            ApiRequest release, Optional<String> context, Optional<Follower> follower, boolean isAwaited) {
+        var command = command(release, release, context, follower);
+        return (isAwaited ? batcher.tell(command, Duration.ZERO) : batcher.tell(command)).thenApply(Outcome::get);
     }
 
-    private static String json(Optional<Follower> follower) {
-        return follower.map(next -> "," + CommandsJson.command(next.request(), Origin.NONE)).orElse("");
+    private Command command(
+            ApiRequest request, ApiRequest withOthers, Optional<String> context, Optional<Follower> follower) {
+        var origin = endpoint.origin(context);
+        var json = CommandsJson.command(withOthers, origin)
+                + follower.map(next -> "," + CommandsJson.command(next.request(), Origin.NONE)).orElse("");
+        return new Command(request, origin, follower, json);
     }
 
     private Optional<HttpAnswer> await(CompletableFuture<Outcome> outcome) {

@@ -57,11 +57,17 @@ final class HandOvers {
         Optional<Follower> waiting = Optional.empty();
     }
 
-    /**
-     * Notes a hold that is about to be asked for. Returns whether it may go with other commands. If it then waits
-     * behind another process, it needs a second decree. So it goes alone while that is likely.
-     */
-    synchronized boolean enter(String lock, String hold) {
+    /** How the request for a hold goes. */
+    enum Way {
+        /** Another process wants the lock too. In a batch, the hold would need a second decree to wait for that. */
+        ALONE,
+        TOGETHER,
+        /** Two holds of this process are before it. The first one's release can take it along, and is in time. */
+        WITH_RELEASE
+    }
+
+    /** Notes a hold that is about to be asked for. */
+    synchronized Way enter(String lock, String hold) {
         if (places.size() >= MOST_LOCKS || sharedUntil.size() >= MOST_LOCKS) {
             places.clear();
             sharedUntil.clear();
@@ -70,8 +76,16 @@ final class HandOvers {
         var place = new Place();
         place.others = line.size();
         line.put(hold, place);
-        return sharedUntil.computeIfPresent(lock, (same, until) -> until - System.nanoTime() > 0 ? until : null)
-                == null;
+        return isShared(lock) ? Way.ALONE : place.others >= 2 ? Way.WITH_RELEASE : Way.TOGETHER;
+    }
+
+    private boolean isShared(String lock) {
+        return sharedUntil.computeIfPresent(lock, (same, end) -> end - System.nanoTime() > 0 ? end : null) != null;
+    }
+
+    /** Whether a thread of this process, or probably another process, wants the lock. */
+    synchronized boolean isAwaited(String lock) {
+        return places.containsKey(lock) || isShared(lock);
     }
 
     /** Notes the grant of an exclusive hold. Any holder before it has lost the lock. */

@@ -20,6 +20,12 @@ final class HoldRequests {
 
     private static final String PATH = "/v1/locks/{lock}/holds/{hold}";
 
+    /** How long a hold may wait for a release that takes it along. Only then can another process overtake it. */
+    private static final Duration POSTPONED = Duration.ofMillis(10);
+
+    /** A caller with such a wait does not notice that. */
+    private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+
     private final Endpoints endpoints;
     private final Json json;
     private final RestSettings settings;
@@ -38,7 +44,11 @@ final class HoldRequests {
         }
         boolean isHeld = false;
         try {
-            var answer = handOvers.enter(lock, hold) ? asking.sendTogether() : asking.send(Route.ALONE);
+            var answer = switch (handOvers.enter(lock, hold)) {
+                case ALONE -> asking.send(Route.ALONE);
+                case TOGETHER -> asking.sendTogether(Duration.ZERO);
+                case WITH_RELEASE -> asking.sendTogether(asking.mayBePostponed() ? POSTPONED : Duration.ZERO);
+            };
             isHeld = answer.state() == Hold.State.held;
             return answer;
         } finally {
@@ -55,7 +65,7 @@ final class HoldRequests {
         var next = handOvers.leave(lock, hold);
         endpoints.settle(request, left -> request, (sender, attempt, context) -> {
             try {
-                return sender.send(attempt, attempt, context, next.filter(follower -> !follower.answer().isDone()));
+                return sender.send(attempt, context, next.filter(follower -> !follower.answer().isDone()));
             } finally {
                 giveUp(next);
             }
@@ -67,7 +77,7 @@ final class HoldRequests {
         var request = request(lock, hold, Optional.empty(), Duration.ZERO);
         var next = handOvers.leave(lock, hold);
         return CompletableFuture.completedFuture(request) // so that any failure ends the follower's wait
-                .thenCompose(same -> endpoints.begin(same, next))
+                .thenCompose(same -> endpoints.begin(same, next, handOvers.isAwaited(lock)))
                 .whenComplete((isDone, failed) -> giveUp(next));
     }
 
@@ -109,6 +119,10 @@ final class HoldRequests {
             return body.mode().orElse("exclusive").equals("exclusive");
         }
 
+        boolean mayBePostponed() {
+            return isExclusive() && wait.compareTo(LONG_WAIT) >= 0;
+        }
+
         private ApiRequest put(HoldRequest asked, Duration waits) {
             return request(lock, hold, Optional.of(asked), waits);
         }
@@ -125,10 +139,11 @@ final class HoldRequests {
             return json.read(endpoints.settle(put(body, wait), this::waiting, route), Hold.class);
         }
 
-        Hold sendTogether() {
+        Hold sendTogether(Duration postponed) {
             var joining = put(body.joiningQueue(), Duration.ZERO);
-            Route route = (sender, attempt, context) ->
-                    sender.send(attempt, attempt.mayWait() ? joining : attempt, context, Optional.empty());
+            Route route = (sender, attempt, context) -> attempt.mayWait()
+                    ? sender.acquire(attempt, joining, context, postponed)
+                    : sender.send(attempt, context);
             var answer = endpoints.settle(put(body, wait), this::waiting, route);
             var first = json.read(answer, Hold.class);
             if (first.state() == Hold.State.held || !answer.isOfCommand()) {

@@ -3,6 +3,7 @@ package dev.synod.client.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.client.rest.ApiRequest.Method;
+import dev.synod.client.rest.HandOvers.Way;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +35,8 @@ class HandOversTest {
     @Test
     void aReleaseTakesAlongTheHoldThatTheClusterHasQueuedFirst() throws Exception {
         hold("holder");
-        handOvers.enter("ledger", "second");
-        handOvers.enter("ledger", "first");
+        assertThat(handOvers.enter("ledger", "second")).isEqualTo(Way.TOGETHER);
+        assertThat(handOvers.enter("ledger", "first")).isEqualTo(Way.WITH_RELEASE);
         var second = RequestWindowTest.waiting(() -> queued("second", 9, 2, NEVER));
         var first = RequestWindowTest.waiting(() -> queued("first", 8, 1, NEVER));
 
@@ -47,17 +48,17 @@ class HandOversTest {
         var last = handOvers.leave("ledger", "first").orElseThrow();
         assertThat(second).isNotDone();
         last.answer().complete(Optional.empty());
-        assertThat(handOvers.enter("ledger", "later")).as("may go with other commands").isTrue();
+        assertThat(handOvers.enter("ledger", "later")).isEqualTo(Way.TOGETHER);
     }
 
     @Test
     void aHoldBehindAnotherProcessAsksAtOnceAndLaterOnesGoAlone() {
-        assertThat(handOvers.enter("ledger", "first")).isTrue();
+        assertThat(handOvers.enter("ledger", "first")).isEqualTo(Way.TOGETHER);
 
         assertThat(queued("first", 8, 1, NEVER)).isEmpty();
 
-        assertThat(handOvers.enter("ledger", "later")).isFalse();
-        assertThat(handOvers.enter("till", "other")).isTrue();
+        assertThat(handOvers.enter("ledger", "later")).isEqualTo(Way.ALONE);
+        assertThat(handOvers.enter("till", "other")).isEqualTo(Way.TOGETHER);
     }
 
     /** Its request may have overtaken the other one. */

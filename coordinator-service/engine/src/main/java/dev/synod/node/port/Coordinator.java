@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The replicated state for the REST server and the embedded client, whether a cluster or a database orders the
@@ -23,6 +24,14 @@ public interface Coordinator {
 
     /** Has the cluster choose and apply a command. */
     CompletableFuture<Answer<Outcome>> submit(Command command, Duration within);
+
+    /**
+     * Runs work that submits several commands, and wakes the loop only afterwards. So they usually share one round of
+     * syncs. The work must not wait for an answer.
+     */
+    default <T> T together(Supplier<T> work) {
+        return work.get();
+    }
 
     /** Reads the current state (linearizable): it includes every command that was answered before this call. */
     <T> CompletableFuture<Answer<T>> read(Function<CoordinationState, T> query, Duration within);

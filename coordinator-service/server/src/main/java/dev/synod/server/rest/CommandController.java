@@ -76,7 +76,7 @@ class CommandController {
             }
             commands.add(command(item, request));
         }
-        return new CommandBatch(commands, node::applied);
+        return new CommandBatch(commands, node);
     }
 
     private static RestRequest command(CommandsRequest.Item item, RestRequest whole) {

@@ -3,8 +3,8 @@ package dev.synod.server.rest.http;
 import dev.synod.api.CommandAnswers;
 import dev.synod.api.ProblemType;
 import dev.synod.api.clock.CausalContext;
-import dev.synod.coordination.name.Position;
 import dev.synod.service.Deferred;
+import dev.synod.service.NodeClient;
 import dev.synod.service.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,17 +23,23 @@ import org.jspecify.annotations.Nullable;
 public final class CommandBatch {
 
     private final List<RestRequest> commands;
-    private final Supplier<Position> applied;
+    private final NodeClient node;
     private final List<KeptResponse> responses = new ArrayList<>();
     private final List<Deferred<?>> left = new ArrayList<>();
 
-    public CommandBatch(List<RestRequest> commands, Supplier<Position> applied) {
+    public CommandBatch(List<RestRequest> commands, NodeClient node) {
         this.commands = commands;
-        this.applied = applied;
+        this.node = node;
     }
 
     /** Serves each command by the handler of all requests, and returns their answers. */
     Deferred<Result<CommandAnswers>> serve(RequestHandler handler, RestResponse whole) {
+        var all = CompletableFuture.allOf(node.together(() -> begin(handler)));
+        return new Deferred.Step<>(all, () -> true, () -> finish(0).map(answers -> result(answers, whole)));
+    }
+
+    /** Returns what the commands wait for. */
+    private CompletableFuture<?>[] begin(RequestHandler handler) {
         var awaited = new ArrayList<CompletableFuture<?>>();
         for (var command : commands) {
             var response = new KeptResponse();
@@ -45,8 +50,7 @@ public final class CommandBatch {
                 awaited.add(step.answer());
             }
         }
-        var all = CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new));
-        return new Deferred.Step<>(all, () -> true, () -> finish(0).map(answers -> result(answers, whole)));
+        return awaited.toArray(CompletableFuture<?>[]::new);
     }
 
     /** Takes the commands to their ends, one after the other. */
@@ -67,7 +71,7 @@ public final class CommandBatch {
         if (answers.answers().stream().anyMatch(one -> one.status() == ProblemType.NOT_SERVING.status())) {
             whole.setHeader("Connection", "close"); // as after any 503: the next one may reach a better node
         }
-        return new Result.Ok<>(answers, applied.get());
+        return new Result.Ok<>(answers, node.applied());
     }
 
     /** The answer to one command, in memory. */
