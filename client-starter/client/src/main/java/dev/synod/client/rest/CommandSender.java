@@ -5,7 +5,6 @@ import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SynodException;
 import dev.synod.client.rest.Endpoint.Origin;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -32,18 +31,11 @@ final class CommandSender {
     /** The answer to a command. It throws in the thread that asks for it, so that no two share an exception. */
     private interface Outcome extends Supplier<Optional<HttpAnswer>> {}
 
-    /**
-     * A command that follows a release in its request, and is not sent otherwise.
-     *
-     * @param answer empty if there is none
-     */
-    record Follower(ApiRequest request, CompletableFuture<Optional<HttpAnswer>> answer) {}
-
-    /** @param json as an element of a request for many, with its follower */
-    private record Command(ApiRequest request, Origin origin, Optional<Follower> follower, String json) {
+    /** @param json as an element of a request for many */
+    private record Command(ApiRequest request, Origin origin, String json) {
 
         int size() {
-            return Math.max(json.length() + 1, follower.isPresent() ? 2 * SMALLEST : SMALLEST);
+            return Math.max(json.length() + 1, SMALLEST);
         }
     }
 
@@ -62,51 +54,31 @@ final class CommandSender {
 
     /** As {@link Endpoint#send}, for a command that does not wait. */
     HttpAnswer send(ApiRequest request, Optional<String> context) {
-        return request.body().orElse("").length() > LARGEST // not worth a copy
-                ? endpoint.send(request, context)
-                : send(request, context, Optional.empty());
+        return send(request, request, context);
     }
 
-    HttpAnswer send(ApiRequest request, Optional<String> context, Optional<Follower> follower) {
-        return send(command(request, request, context, follower), Duration.ZERO);
-    }
-
-    /**
-     * Sends an acquire that may wait.
-     *
-     * @param joining takes its place if it has company, and does not wait
-     * @param postponed how long it need not leave, since it cannot be granted before another command is sent
-     */
-    HttpAnswer acquire(ApiRequest request, ApiRequest joining, Optional<String> context, Duration postponed) {
-        return send(command(request, joining, context, Optional.empty()), postponed);
-    }
-
-    private HttpAnswer send(Command command, Duration postponed) {
+    /** @param joining takes the place of the request if that has company, and does not wait */
+    HttpAnswer send(ApiRequest request, ApiRequest joining, Optional<String> context) {
         // An interrupt would close the connection of the others too.
-        boolean goesAlone = Thread.currentThread().isInterrupted() || command.size() > LARGEST;
-        var answer = goesAlone
-                ? Optional.<HttpAnswer>empty()
-                : await(postponed.isZero() ? batcher.ask(command) : batcher.tell(command, postponed));
-        return answer.orElseGet(() -> endpoint.send(command.request(), command.origin()));
+        if (Thread.currentThread().isInterrupted() || request.body().orElse("").length() > LARGEST) {
+            return endpoint.send(request, context);
+        }
+        return await(batcher.ask(command(request, joining, context))).orElseGet(() -> endpoint.send(request, context));
     }
 
     /**
      * Returns at once. The answer is empty, or fails, if the release needs another try.
      *
-     * @param isAwaited whether somebody waits for its lock, so that it must not linger
+     * @param isAwaited whether somebody probably waits for its lock, so that it must not linger
      */
-    CompletableFuture<Optional<HttpAnswer>> begin(
-            ApiRequest release, Optional<String> context, Optional<Follower> follower, boolean isAwaited) {
-        var command = command(release, release, context, follower);
+    CompletableFuture<Optional<HttpAnswer>> begin(ApiRequest release, Optional<String> context, boolean isAwaited) {
+        var command = command(release, release, context);
         return (isAwaited ? batcher.tell(command, Duration.ZERO) : batcher.tell(command)).thenApply(Outcome::get);
     }
 
-    private Command command(
-            ApiRequest request, ApiRequest withOthers, Optional<String> context, Optional<Follower> follower) {
+    private Command command(ApiRequest request, ApiRequest withOthers, Optional<String> context) {
         var origin = endpoint.origin(context);
-        var json = CommandsJson.command(withOthers, origin)
-                + follower.map(next -> "," + CommandsJson.command(next.request(), Origin.NONE)).orElse("");
-        return new Command(request, origin, follower, json);
+        return new Command(request, origin, CommandsJson.command(withOthers, origin));
     }
 
     private Optional<HttpAnswer> await(CompletableFuture<Outcome> outcome) {
@@ -131,7 +103,7 @@ final class CommandSender {
 
     private List<Outcome> sendAll(List<Command> commands) {
         var first = commands.get(0);
-        if (commands.size() == 1 && first.follower().isEmpty()) {
+        if (commands.size() == 1) {
             if (first.request().mayWait()) {
                 return List.of(ALONE); // it must not hold back the next batch
             }
@@ -157,17 +129,9 @@ final class CommandSender {
             boolean isRefused = whole.status() / 100 == 4 || whole.isOverloaded();
             return Collections.nCopies(commands.size(), isRefused ? ALONE : () -> Optional.of(whole));
         }
-        long followers = commands.stream().filter(command -> command.follower().isPresent()).count();
-        if (whole.commands().size() != commands.size() + followers) {
+        if (whole.commands().size() != commands.size()) {
             throw endpoint.foreign(whole);
         }
-        var answers = whole.commands().iterator();
-        var outcomes = new ArrayList<Outcome>();
-        for (var command : commands) {
-            var answer = Optional.of(answers.next());
-            outcomes.add(() -> answer);
-            command.follower().ifPresent(follower -> follower.answer().complete(Optional.of(answers.next())));
-        }
-        return outcomes;
+        return whole.commands().stream().<Outcome>map(answer -> () -> Optional.of(answer)).toList();
     }
 }

@@ -6,7 +6,6 @@ import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Backoff;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.SynodException;
-import dev.synod.client.rest.CommandSender.Follower;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
@@ -128,8 +127,8 @@ final class Endpoints {
     }
 
     /** Sends a command once, to the preferred coordinator, and returns at once. The result says if it has succeeded. */
-    CompletableFuture<Boolean> begin(ApiRequest request, Optional<Follower> follower, boolean isAwaited) {
-        return senders.get(preferred).begin(request, context(), follower, isAwaited).thenApply(answer -> {
+    CompletableFuture<Boolean> begin(ApiRequest request, boolean isAwaited) {
+        return senders.get(preferred).begin(request, context(), isAwaited).thenApply(answer -> {
             var success = answer.filter(HttpAnswer::isSuccess);
             success.flatMap(HttpAnswer::firstPositions).map(this::parsed).ifPresent(positions);
             return success.isPresent();

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
@@ -45,7 +46,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** What does an application send if its threads ask at once, and what holds if a call does not await its release? */
@@ -237,21 +237,14 @@ class BatchedCommandsIT {
     }
 
     @Test
-    void aHotLockPassesOnInOneAnswerAndEachHolderHasItsOwnToken() {
-        var tokens = new ArrayList<Long>();
+    void eachHolderOfAHotLockHasItsOwnToken() {
+        var tokens = new ConcurrentLinkedQueue<Long>();
 
         inEightThreadsUntil(
-                () -> proxy.passed().stream().filter(BatchedCommandsIT::passesOn).count() >= 20,
+                () -> tokens.size() >= 100 && proxy.passed().stream().anyMatch(Passed::hasCommands),
                 thread -> work.patiently(lock, () -> tokens.add(CurrentLease.fencingToken())));
 
-        assertThat(tokens).isSorted().doesNotHaveDuplicates();
-    }
-
-    /** Whether the answer has a grant that the release before it has caused. */
-    private static boolean passesOn(Passed request) {
-        var answers = JsonMapper.shared().readTree(request.answer()).path("answers");
-        return IntStream.range(1, answers.size()).anyMatch(i -> answers.get(i - 1).path("status").intValue() == 204
-                && answers.get(i - 1).path("position").equals(answers.get(i).at("/body/fencingToken")));
+        assertThat(List.copyOf(tokens)).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
