@@ -22,8 +22,8 @@ public enum PaxosInvariant implements Invariant {
     /** No slot ever has two chosen decrees. Source: Paxos Made Simple, section 2.1. */
     AGREEMENT("no slot has two chosen decrees"),
     /**
-     * From the slot of {@link Decree.Opened} on, nothing is chosen in a lower ballot, and a ballot opens once.
-     * Spec: {@code MultiPaxos.tla}.
+     * From the slot of {@link Decree.Opened} on, nothing is chosen in a lower ballot. A node checks only that an
+     * {@code Opened} differs from the last one in its ledger. Spec: {@code MultiPaxos.tla}.
      */
     OPENED("from the slot on in which a ballot has opened, nothing is chosen in a lower one"),
     /** A node applies slots in order, without gap, once. Source: Paxos Made Simple, section 3. */

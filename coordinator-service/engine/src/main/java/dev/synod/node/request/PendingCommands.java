@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commands of this node's clients whose outcome is not known yet.
  *
- * <p>A command is proposed in one ballot only. When this node applies the opening of a later presidency, commands of
- * earlier ballots that are still unfinished can never be chosen ({@link Decree.Opened}). Then they may be proposed in
- * the new ballot. So each request is chosen at most once.
+ * <p>A command is sent in one ballot at a time. When this node applies the opening of a later presidency, it may send
+ * unfinished commands again. That president takes them only if it has chosen its opening itself, and then no earlier
+ * copy can follow ({@link Decree.Opened}). So each request is chosen at most once.
  */
 public final class PendingCommands {
 
@@ -224,8 +224,8 @@ public final class PendingCommands {
     }
 
     /**
-     * Handles the applied opening of a presidency. Unfinished commands of lower ballots were never carried out, so they
-     * may be sent again. Those with {@link Validity#IN_THIS_PRESIDENCY} are dropped.
+     * Handles the applied opening of a presidency. Unfinished commands of lower ballots are sent again, although they
+     * may still follow it. Those with {@link Validity#IN_THIS_PRESIDENCY} are dropped.
      */
     public void presidencyOpened(Ballot ballot) {
         if (!ballot.isAbove(current)) {
@@ -384,17 +384,15 @@ public final class PendingCommands {
     }
 
     /**
-     * Answers commands that a president has refused. The refusal does not name its ballot. So if a command has gone to
-     * another presidency since, that one may still propose it.
+     * Answers commands that a president has refused. The refusal does not name its ballot. So if a presidency has
+     * opened since a command was first sent, another copy of it may still be chosen.
      */
     public void overloaded(PeerMessage.Overloaded refused) {
         if (refused.life() == life) {
             refused.numbers().stream()
                     .flatMap(number -> Optional.ofNullable(remove(number)).stream())
                     .forEach(request -> request.answer.complete(
-                            request.wasSentInEarlierBallot && request.sentIn.isPresent()
-                                    ? new Answer.Unknown<>()
-                                    : new Answer.Overloaded<>()));
+                            request.wasSentInEarlierBallot ? new Answer.Unknown<>() : new Answer.Overloaded<>()));
         }
     }
 

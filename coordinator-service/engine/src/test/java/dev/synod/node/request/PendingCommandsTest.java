@@ -171,7 +171,22 @@ class PendingCommandsTest {
         pendingCommands.overloaded(new PeerMessage.Overloaded(1, List.of(0L, 1L, 2L)));
 
         assertThat(answers.get(0).join()).as("sent to both").isInstanceOf(Answer.Unknown.class);
-        assertThat(answers.get(1).join()).as("sent to the first").isInstanceOf(Answer.Overloaded.class);
+        assertThat(answers.get(1).join()).as("sent to the first").isInstanceOf(Answer.Unknown.class);
         assertThat(answers.get(2).join()).as("sent to the second").isInstanceOf(Answer.Overloaded.class);
+    }
+
+    /** The first president refused it, but the copy that the second got may follow the opening of the third. */
+    @Test
+    void aLateRefusalSaysNothingOfACopyThatALaterPresidentGot() {
+        begin(0, Validity.FOR_A_CLIENT);
+        for (var ballot : List.of(FIRST, SECOND)) {
+            pendingCommands.presidencyOpened(ballot);
+            assertThat(pendingCommands.takeUnsent(1, Admitted.ALL, 0)).hasSize(1);
+        }
+        pendingCommands.presidencyOpened(new Ballot(3, new NodeId(3)));
+
+        pendingCommands.overloaded(new PeerMessage.Overloaded(1, List.of(0L)));
+
+        assertThat(answers.getFirst().join()).isInstanceOf(Answer.Unknown.class);
     }
 }
