@@ -47,6 +47,21 @@ class RecordTest {
                 .containsExactlyInAnyOrderElementsOf(configurations("mutants"));
     }
 
+    /** If it were larger than the models that hold, its size might be why it fails. */
+    @Test
+    void aMutantOfARefinementIsAModelWithOneMoreLine() {
+        var models = Expectations.models().map(RecordTest::lines).toList();
+        var mutants = Expectations.in(Expectations.MUTANTS).stream().filter(row -> row.name().endsWith("Unproved"));
+        assertThat(mutants).isNotEmpty().allSatisfy(row -> assertThat(models)
+                .as(row.name())
+                .anyMatch(model -> lines(row).size() == model.size() + 1 && lines(row).containsAll(model)));
+    }
+
+    private static List<String> lines(Expectation row) {
+        var text = Expectations.text(row.folder() + "/" + row.name() + ".cfg");
+        return text.lines().filter(line -> !line.startsWith("\\*")).toList();
+    }
+
     @Test
     void anAlteredLineCountsAsChanged() {
         var model = new Expectation("models/expected.txt", "MCLocks", "MCLocks", "", "").with("37303 12");
