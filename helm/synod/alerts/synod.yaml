@@ -146,7 +146,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The newest run of job {{ $labels.name }} has failed for good, or has no result.
+          summary: A run of job {{ $labels.name }} has failed for good, or has no result.
           description: >-
             synod why job {{ $labels.name }} shows the error. When its cause is gone, repeat the firing with synod jobs
             run --firing.

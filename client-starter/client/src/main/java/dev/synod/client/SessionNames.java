@@ -61,7 +61,8 @@ public final class SessionNames {
         ELECTION,
         LOCK,
         SCHEDULE,
-        UNSCHEDULED;
+        UNSCHEDULED,
+        CUMULATIVE;
 
         String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -154,9 +155,17 @@ public final class SessionNames {
      * Says that this process can run a job, now and in each later session. The cluster then knows which firings are
      * missing, and whether a process could have run them. A refusal is left to the job's claims.
      */
-    void declare(String job, Optional<String> schedule) {
-        var use = new Use(
-                schedule.isPresent() ? Kind.SCHEDULE : Kind.UNSCHEDULED, job, naming.job(job), schedule.orElse("-"));
+    void declare(Runs.JobOptions options) {
+        var job = options.job();
+        var kind = options.schedule().isPresent() ? Kind.SCHEDULE : Kind.UNSCHEDULED;
+        if (options.catchUp().equals(Optional.of("last"))) {
+            declare(new Use(Kind.CUMULATIVE, job, naming.job(job), "-"));
+        }
+        declare(new Use(kind, job, naming.job(job), options.schedule().orElse("-")));
+    }
+
+    private void declare(Use use) {
+        var job = use.written();
         synchronized (this) {
             if (status(use).isEmpty() && hasRoom(use)) {
                 note(new Status(use, Optional.empty(), Optional.empty()));

@@ -64,7 +64,7 @@ public final class SessionRuns implements Runs {
 
     @Override
     public DueRuns due(JobOptions job, long position, Duration wait) {
-        names.declare(job.job(), job.schedule());
+        names.declare(job);
         return client.dueRuns(names.naming().job(job.job()), job.catchUp(), position, wait);
     }
 

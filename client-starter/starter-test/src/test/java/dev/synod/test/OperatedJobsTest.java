@@ -74,6 +74,9 @@ class OperatedJobsTest {
         assertThat(minutes("both")).containsExactly(10L, 20L, 30L, 40L);
         assertThat(minutes("recent")).containsExactly(10L, 30L, 40L);
         assertThat(minutes("last")).containsExactly(10L, 40L);
+        assertThat(firing("last", 30).state()).isEqualTo(Firing.State.missed);
+        assertThat(town.operator().job("last").orElseThrow().missed()).as("its last run did their work").isZero();
+        assertThat(town.operator().job("none").orElseThrow().missed()).isEqualTo(3);
         assertThat(minutes("none")).containsExactly(10L);
         for (var job : List.of("none", REPORT)) {
             assertThat(firings(job))
@@ -197,6 +200,17 @@ class OperatedJobsTest {
         assertThatThrownBy(() -> jobs.runAgain("none", at(31))).hasMessageContaining("no firing of its schedule");
         assertThatThrownBy(() -> jobs.forceAgain("none", at(50))).hasMessageContaining("is in the future");
         assertThat(minutes("none")).containsExactly(10L, 30L);
+    }
+
+    @Test
+    void theApplicationRunsAFiringOfAnEarlierScheduleByForce() {
+        var jobs = start("a").bean(Jobs.class);
+        advanceTo(5);
+
+        jobs.forceAgain("none", at(-7));
+
+        assertThatThrownBy(() -> jobs.runAgain("none", at(-8))).hasMessageContaining("call forceAgain");
+        assertThat(minutes("none")).contains(-7L);
     }
 
     private void downOverThreeFirings() {

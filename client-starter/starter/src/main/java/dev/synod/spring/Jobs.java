@@ -42,7 +42,7 @@ public interface Jobs {
 
     /**
      * As {@link #runAgain}, but also if the firing has succeeded. Its work is then done a second time, also under
-     * {@link Fenced}.
+     * {@link Fenced}. It also takes a past time that is not in the schedule, such as a firing of an earlier one.
      */
     void forceAgain(String job, Instant firing);
 

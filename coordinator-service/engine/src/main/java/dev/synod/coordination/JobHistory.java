@@ -53,7 +53,8 @@ public record JobHistory(
                 known.text(),
                 known.position(),
                 known.since(),
-                Stream.concat(known.gaps().stream(), Stream.of(gap)).toList()));
+                Stream.concat(known.gaps().stream(), Stream.of(gap)).toList(),
+                known.work()));
         return new JobHistory(job, longer, instances, forgottenThrough, runs, attempts, lastSuccess, waiting, changed);
     }
 

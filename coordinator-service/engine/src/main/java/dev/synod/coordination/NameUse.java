@@ -28,7 +28,10 @@ public record NameUse(Kind kind, String name, String value) {
 
     /** Returns the job that this declares; empty if it only says whose name it is. */
     public Optional<JobName> declaredJob() {
-        return kind == Kind.SCHEDULE || kind == Kind.UNSCHEDULED ? Optional.of(new JobName(name)) : Optional.empty();
+        return switch (kind) {
+            case SCHEDULE, UNSCHEDULED, CUMULATIVE -> Optional.of(new JobName(name));
+            case JOB, ELECTION, LOCK -> Optional.empty();
+        };
     }
 
     /** What is compared. */
@@ -38,7 +41,9 @@ public record NameUse(Kind kind, String name, String value) {
         LOCK,
         SCHEDULE,
         /** The session runs the job on request only. All sessions send the same value. */
-        UNSCHEDULED
+        UNSCHEDULED,
+        /** A run of the job also does the work of the missed firings before it. All sessions send the same value. */
+        CUMULATIVE
     }
 
     /** The use of a name by one session. */

@@ -12,8 +12,16 @@ import java.util.Optional;
  * @param position where it was first declared
  * @param since wall-clock time of that decree; earlier firings were not missed
  * @param gaps the newest times in which it could not run
+ * @param work as the last instances have declared it
  */
-public record ScheduleView(Optional<String> text, Position position, Instant since, List<Gap> gaps) {
+public record ScheduleView(Optional<String> text, Position position, Instant since, List<Gap> gaps, Work work) {
+
+    /** What a run of the job does. */
+    public enum Work {
+        OF_ITS_FIRING,
+        /** Also the work of the missed firings before it. */
+        ALL_THAT_IS_LEFT
+    }
 
     /**
      * A time in which a job could not run, by the wall clocks of decrees.

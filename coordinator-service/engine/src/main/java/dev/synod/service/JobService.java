@@ -176,23 +176,28 @@ public final class JobService {
         return node.show(
                 Consistency.LINEARIZABLE,
                 state -> state.history(command.job(), Optional.of(firing.plusNanos(1)), 1),
-                (history, position) -> objection(firing, clock.calendar(history))
+                (history, position) -> objection(firing, asked.force(), clock.calendar(history))
                         .<Result<RunRequest>>map(why -> new Result.Failed<>(Problems.invalid("firing", why), position))
                         .orElseGet(() -> submit(command, request)),
                 request);
     }
 
     /** A mistyped time would run the job for a firing of its own, beside the one that was meant. */
-    private Optional<String> objection(Instant firing, JobCalendar calendar) {
+    private Optional<String> objection(Instant firing, RequestView.Force force, JobCalendar calendar) {
         if (calendar.run(firing).isPresent() || calendar.history().waiting(firing).isPresent()) {
             return Optional.empty();
         }
         if (firing.isAfter(clock.instant())) {
             return Optional.of("must not be in the future");
         }
+        boolean isOlder = calendar.history().schedule().filter(known -> !firing.isAfter(known.since())).isPresent();
+        if (isOlder && force == RequestView.Force.YES) {
+            return Optional.empty();
+        }
         return calendar.timetable().filter(times -> !times.has(firing)).map(times -> "has no run, and is not in the"
                 + " schedule '" + calendar.history().schedule().flatMap(ScheduleView::text).orElseThrow() + "'"
-                + before(firing, times).map(due -> ". The firing before it is " + due).orElse(""));
+                + before(firing, times).map(due -> ". The firing before it is " + due).orElse("")
+                + (isOlder ? ". If it is a firing of an earlier schedule, use force" : ""));
     }
 
     private static Optional<Instant> before(Instant time, Timetable times) {

@@ -62,7 +62,9 @@ public final class NameService {
             case "lock" -> NameUse.Kind.LOCK;
             case "schedule" -> NameUse.Kind.SCHEDULE;
             case "unscheduled" -> NameUse.Kind.UNSCHEDULED;
-            default -> throw new IllegalArgumentException("must be job, election, lock, schedule or unscheduled");
+            case "cumulative" -> NameUse.Kind.CUMULATIVE;
+            default ->
+                throw new IllegalArgumentException("must be job, election, lock, schedule, unscheduled or cumulative");
         };
     }
 }

@@ -144,7 +144,10 @@ final class LogState {
                 case RowEntry.Begin(var lost) -> begin(lost, row, listener);
                 case RowEntry.Freeze freeze -> frozenAt = OptionalLong.of(last.number());
                 case RowEntry.Adopt(byte[] contents) -> adopt(contents, row, listener);
-                case RowEntry.Seal seal -> isSealed = true;
+                case RowEntry.Seal seal -> {
+                    isSealed = true;
+                    state.whole().logSealed();
+                }
             }
         }
     }

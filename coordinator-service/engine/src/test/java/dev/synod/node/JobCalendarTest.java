@@ -16,6 +16,7 @@ import dev.synod.api.PauseRequest;
 import dev.synod.api.ProblemList;
 import dev.synod.api.Run;
 import dev.synod.api.StartRunRequest;
+import dev.synod.node.port.AdminRequest;
 import dev.synod.service.JobService;
 import dev.synod.service.Result;
 import dev.synod.service.explanation.Viewer.ReadAccess;
@@ -291,6 +292,89 @@ class JobCalendarTest {
         assertThat(firing.earlier()).map(Run::state).containsExactly(Run.State.failed, Run.State.failed);
         assertThat(firing.begunFor().orElseThrow().by()).contains("anna");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aRetryThatFailsAfterALaterSuccessIsAProblemUntilItsFiringSucceeds() {
+        until(10);
+        failWithOneRetry(people.claim(JOB, second(10), a));
+        until(20);
+        run(second(20), a);
+        assertThat(problems()).as("while a retry waits").isEmpty();
+
+        failWithOneRetry(take(due(NONE, 0, "0s").runs().getFirst()));
+
+        assertThat(problems()).containsExactly("job-failed");
+        assertThat(reason(people.whyJob(JOB, Optional.empty()), "failed").text()).contains("00:00:10", "down");
+        people.done(request(StartRunRequest.of(second(10))));
+        people.finish(take(due(NONE, 0, "0s").runs().getFirst()), "succeeded", "done");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aLaterSuccessHidesAPlainFailureButNotThatOfAFiringThatWasMadeUp() {
+        until(10);
+        people.finish(people.claim(JOB, second(10), a), "failed", "down");
+        until(20);
+        run(second(20), a);
+        assertThat(problems()).isEmpty();
+        until(41);
+
+        people.finish(people.claim(JOB, second(30), a), "failed", "down");
+        until(42);
+        run(second(40), a);
+
+        assertThat(problems()).containsExactly("job-failed");
+    }
+
+    @Test
+    void aRunThatFailsAfterALaterOneBeganIsAProblem() {
+        until(10);
+        var slow = people.claim(JOB, second(10), a);
+        until(20);
+        run(second(20), a);
+        until(21);
+
+        people.finish(slow, "failed", "down");
+
+        assertThat(problems()).containsExactly("job-failed");
+    }
+
+    @Test
+    void aFiringOfAnEarlierScheduleRunsByForce() {
+        until(25);
+        people.declare(JOB, "every PT1H", a);
+        until(35);
+
+        assertThat(request(StartRunRequest.of(second(20))).toString()).contains("earlier schedule, use force");
+        assertThat(request(StartRunRequest.of(second(30)).forced())).isInstanceOf(Result.Failed.class);
+        people.done(request(StartRunRequest.of(second(20)).forced()));
+        assertThat(take(due(NONE, 0, "0s").runs().getFirst()).firing()).isEqualTo(second(20));
+    }
+
+    @Test
+    void aNewPresidentOfAQuietClusterIsNoOutage() {
+        until(25);
+
+        var transfer = new AdminRequest.Transfer(Optional.empty());
+        people.table().wait(people.table().president().administer(transfer, Duration.ofSeconds(5)));
+        until(31);
+
+        assertThat(firings()).containsExactly("20 not_claimed", "10 not_claimed");
+    }
+
+    @Test
+    void aRunInProgressIsTheCauseAlsoAfterAllNodesWereDown() {
+        until(10);
+        people.claim(JOB, second(10), a);
+        until(25);
+        var all = people.table().all().stream().map(node -> node.status().self()).toList();
+
+        all.forEach(people.table()::kill);
+        all.forEach(people.table()::start);
+        until(39);
+
+        assertThat(firings()).containsExactly("20 still_running", "10 claimed");
     }
 
     @Test

@@ -7,12 +7,14 @@ import dev.synod.coordination.HoldView;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.RequestView;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.LockName;
+import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
@@ -27,6 +29,7 @@ import dev.synod.sharedlog.RowEntry.Renewal;
 import dev.synod.simulation.world.Chance;
 import dev.synod.simulation.world.EventQueue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -362,6 +365,23 @@ class ReplicaTest {
         assertThat(holders(other)).hasSize(1);
         pass(Duration.ofSeconds(3));
         assertThat(holders(other)).isEmpty();
+    }
+
+    @Test
+    void onlyTheClusterThatContinuesASealedLogKeepsItsSchedulesAndRequests() {
+        var job = new JobName("bill");
+        submit(one, new Command.UseNames(open(one), List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "every PT1M"))));
+        var asked = new RequestView.Asked("anna", Optional.empty(), Optional.empty(), RequestView.Force.NO);
+        submit(one, new Command.RequestRun(job, Instant.EPOCH, asked));
+        done(one.replica().seal());
+        var state = SnapshotCodec.decode(done(one.replica().snapshot()).bytes()).state();
+
+        state.beginCluster(new Position(state.applied().number() + 10));
+
+        assertThat(state.history(job, Optional.empty(), 1).schedule()).isPresent();
+        assertThat(state.hasWaitingRun(job)).isTrue();
+        state.beginCluster(new Position(state.applied().number() + 10));
+        assertThat(state.hasWaitingRun(job)).as("from a backup of that cluster").isFalse();
     }
 
     @Test

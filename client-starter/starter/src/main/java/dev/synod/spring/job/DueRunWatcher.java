@@ -89,7 +89,6 @@ public final class DueRunWatcher {
         private volatile RunnableJob runnable;
         private volatile boolean isStopped;
         private @Nullable Thread thread;
-        private boolean hasWarned;
 
         Watch(RunnableJob runnable) {
             this.runnable = runnable;
@@ -163,11 +162,6 @@ public final class DueRunWatcher {
         private void followLater(Throwable failure) {
             boolean isForbidden =
                     failure instanceof SynodException.Refused refused && refused.type() == ProblemType.FORBIDDEN;
-            if (isForbidden && !hasWarned) {
-                hasWarned = true;
-                LOG.warn("this process may not read the runs of {}, so it starts none that are requested, retried,"
-                        + " missed or abandoned. Give its caller the right jobs:read for this job", job);
-            }
             var pause = isForbidden ? PAUSE_IF_FORBIDDEN : PAUSE;
             LOG.debug("cannot read the runs of {}, trying again in {}", job, pause, failure);
             context.timers().get().after(pause, () -> executor.execute(this));

@@ -9,7 +9,6 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Runs the application's jobs when it asks for it. */
 public final class JobRunner implements Jobs {
@@ -30,32 +29,34 @@ public final class JobRunner implements Jobs {
 
     @Override
     public void runAgain(String job, Instant firing) {
-        repeat(named(job), firing, run -> {
-            if (run.state() == Run.State.succeeded) {
-                throw new IllegalStateException("the run of " + job + " for " + firing + " has succeeded. To do its"
-                        + " work a second time, call forceAgain");
-            }
-            return new Basis.Repeated(run.fencingToken());
-        });
+        var guard = named(job);
+        var stored = stored(job, firing);
+        if (stored.isEmpty() && !guard.firings().has(firing)) {
+            throw new IllegalArgumentException(job + " has no run for " + firing + ", and that is no firing of its"
+                    + " schedule, " + guard.firings().text() + ". For one of an earlier schedule, call forceAgain");
+        }
+        if (stored.filter(run -> run.state() == Run.State.succeeded).isPresent()) {
+            throw new IllegalStateException("the run of " + job + " for " + firing + " has succeeded. To do its"
+                    + " work a second time, call forceAgain");
+        }
+        guard.runNow(firing, stored.<Basis>map(run -> new Basis.Repeated(run.fencingToken())).orElse(new Basis.Due()));
     }
 
     @Override
     public void forceAgain(String job, Instant firing) {
-        repeat(named(job), firing, run -> new Basis.Forced(run.fencingToken()));
+        var guard = named(job);
+        var stored = stored(job, firing);
+        guard.runNow(firing, stored.<Basis>map(run -> new Basis.Forced(run.fencingToken())).orElse(new Basis.Due()));
     }
 
-    private void repeat(ScheduledRunGuard job, Instant firing, Function<Run, Basis> ofStored) {
-        var stored = jobs.context().runs().get().find(job.name(), firing);
+    private Optional<Run> stored(String job, Instant firing) {
+        var stored = jobs.context().runs().get().find(job, firing);
         var now = jobs.context().clock().instant();
         if (stored.isEmpty() && firing.isAfter(now)) {
             throw new IllegalArgumentException(
-                    "the firing " + firing + " of " + job.name() + " is in the future: it is " + now);
+                    "the firing " + firing + " of " + job + " is in the future: it is " + now);
         }
-        if (stored.isEmpty() && !job.firings().has(firing)) {
-            throw new IllegalArgumentException(job.name() + " has no run for " + firing
-                    + ", and that is no firing of its schedule, " + job.firings().text());
-        }
-        job.runNow(firing, stored.map(ofStored).orElseGet(Basis.Due::new));
+        return stored;
     }
 
     private ScheduledRunGuard named(String job) {

@@ -25,12 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Is a run that its process left behind run by another, and only where it is one of its jobs, and recent? */
@@ -130,8 +127,7 @@ class TakeOversTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void withoutTheRightToReadRunsAProcessWarnsOnceAndAsksEachMinute(CapturedOutput log) {
+    void withoutTheRightToRunAJobAProcessAsksEachMinute() {
         told.isForbidden = true;
         with(() -> {
             for (int refusal = 0; refusal < 3; refusal++) {
@@ -142,7 +138,6 @@ class TakeOversTest {
             told.abandoned("nightly", now);
 
             AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
-            assertThat(log.getAll()).containsOnlyOnce("may not read the runs of nightly").contains("jobs:read");
         });
     }
 

@@ -14,7 +14,8 @@ public final class NameUseCodec {
             NameUse.Kind.ELECTION,
             NameUse.Kind.LOCK,
             NameUse.Kind.SCHEDULE,
-            NameUse.Kind.UNSCHEDULED);
+            NameUse.Kind.UNSCHEDULED,
+            NameUse.Kind.CUMULATIVE);
 
     private NameUseCodec() {}
 

@@ -203,6 +203,10 @@ public final class Reader {
         }
     }
 
+    public boolean hasMore() {
+        return bytes.hasRemaining();
+    }
+
     private byte readByte() {
         require(1);
         return bytes.get();

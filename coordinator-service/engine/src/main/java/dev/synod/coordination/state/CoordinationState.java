@@ -57,8 +57,8 @@ import java.util.stream.Stream;
  * The replicated state. It applies commands in the order of their slots, with the same outcomes on every node.
  *
  * <p>Only {@link #apply}, {@link #setWallTime}, {@link #presidencyOpens}, {@link #presidencyOpened}, {@link
- * #rowWritten}, {@link #membersChanged}, {@link #raisePosition} and {@link #beginCluster} change it, and only one
- * thread uses it. Queries return immutable values.
+ * #rowWritten}, {@link #logSealed}, {@link #membersChanged}, {@link #raisePosition} and {@link #beginCluster} change
+ * it, and only one thread uses it. Queries return immutable values.
  */
 public final class CoordinationState {
 
@@ -139,9 +139,18 @@ public final class CoordinationState {
         wall = at;
     }
 
-    /** Notes that a presidency opens at this time, before {@link #setWallTime}. No job could run without one. */
-    public void presidencyOpens(Instant at) {
-        runs.schedules().presidencyOpens(wall, at);
+    /**
+     * Notes that a presidency opens at this time, before {@link #setWallTime}. No job could run without one.
+     *
+     * @param vacantSince when a president was last heard of, if that is known
+     */
+    public void presidencyOpens(Instant at, Optional<Instant> vacantSince) {
+        runs.schedules().presidencyOpens(vacantSince.filter(wall::isBefore).orElse(wall), at);
+    }
+
+    /** Notes that a shared log ends here, so that nothing can have run after this state. */
+    public void logSealed() {
+        runs.schedules().seal();
     }
 
     /** Notes the time of each row of a shared log, also of one that only renews sessions. */

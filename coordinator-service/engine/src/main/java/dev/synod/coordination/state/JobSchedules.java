@@ -4,6 +4,7 @@ import dev.synod.coordination.NameUse;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.ScheduleView.Cause;
 import dev.synod.coordination.ScheduleView.Gap;
+import dev.synod.coordination.ScheduleView.Work;
 import dev.synod.coordination.StateMeter;
 import dev.synod.coordination.codec.Parts;
 import dev.synod.coordination.codec.Reader;
@@ -45,6 +46,9 @@ final class JobSchedules implements StateSection {
     /** With a database in the place of Paxos: the time of the newest row. Empty without a schedule. */
     private Optional<Instant> lastRow = Optional.empty();
 
+    /** Whether that log is sealed, and no cluster continues it yet. False without a schedule. */
+    private boolean isSealed;
+
     JobSchedules(int limit, NameTable names, StateMeter meter) {
         this.limit = limit;
         this.names = names;
@@ -77,17 +81,19 @@ final class JobSchedules implements StateSection {
         }
         Optional<String> text = use.filter(first -> first.kind() == NameUse.Kind.SCHEDULE).map(NameUse::value);
         ScheduleView known = byJob.get(job.text());
+        Work work = names.isCumulative(job) ? Work.ALL_THAT_IS_LEFT : Work.OF_ITS_FIRING;
         // One kind of instance may have the schedule disabled while another has it.
         if (known != null && (text.isEmpty() || text.equals(known.text()))) {
             if (text.equals(known.text())) {
-                put(job, with(known, known.gaps().stream().map(gap -> ended(gap, transition.at())).toList()));
+                var gaps = known.gaps().stream().map(gap -> ended(gap, transition.at())).toList();
+                put(job, new ScheduleView(text, known.position(), known.since(), gaps, work));
             }
             return Optional.empty();
         }
         boolean isFull = known == null && byJob.size() >= limit;
         Optional<JobName> unused = isFull ? longestUnused() : Optional.empty();
         if (!isFull || unused.isPresent()) {
-            put(job, new ScheduleView(text, transition.position(), transition.at(), List.of()));
+            put(job, new ScheduleView(text, transition.position(), transition.at(), List.of(), work));
             unused.ifPresent(this::remove);
         }
         return unused;
@@ -133,10 +139,10 @@ final class JobSchedules implements StateSection {
         Optional.ofNullable(byJob.get(job.text())).ifPresent(known -> put(job, with(known, plus(known.gaps(), gap))));
     }
 
-    /** Notes that nothing was chosen from one time until a presidency opened. */
-    void presidencyOpens(Instant lastDecree, Instant now) {
-        if (!isEmpty() && Duration.between(lastDecree, now).compareTo(SHORTEST_OUTAGE) >= 0) {
-            outages = plus(outages, new Gap(Cause.NO_MAJORITY, lastDecree, now));
+    /** Notes that no president is known of from one time until a presidency opened. */
+    void presidencyOpens(Instant since, Instant now) {
+        if (!isEmpty() && Duration.between(since, now).compareTo(SHORTEST_OUTAGE) >= 0) {
+            outages = plus(outages, new Gap(Cause.NO_MAJORITY, since, now));
         }
     }
 
@@ -147,6 +153,17 @@ final class JobSchedules implements StateSection {
                     .ifPresent(last -> outages = plus(outages, new Gap(Cause.NO_INSTANCE, last, now)));
             lastRow = Optional.of(now);
         }
+    }
+
+    void seal() {
+        isSealed = !isEmpty();
+    }
+
+    /** Returns whether the log was sealed. */
+    boolean unseal() {
+        boolean wasSealed = isSealed;
+        isSealed = false;
+        return wasSealed;
     }
 
     private static List<Gap> plus(List<Gap> gaps, Gap newest) {
@@ -160,7 +177,7 @@ final class JobSchedules implements StateSection {
     }
 
     private static ScheduleView with(ScheduleView known, List<Gap> gaps) {
-        return new ScheduleView(known.text(), known.position(), known.since(), gaps);
+        return new ScheduleView(known.text(), known.position(), known.since(), gaps, known.work());
     }
 
     private void put(JobName job, ScheduleView schedule) {
@@ -203,9 +220,11 @@ final class JobSchedules implements StateSection {
                 .number(schedule.position().number())
                 .instant(schedule.since())
                 .number(schedule.gaps().size())
-                .each(schedule.gaps(), JobSchedules::write));
+                .each(schedule.gaps(), JobSchedules::write)
+                .tag(schedule.work() == Work.ALL_THAT_IS_LEFT ? 1 : 0));
         if (!isEmpty()) {
             out.number(outages.size()).each(outages, JobSchedules::write).optional(lastRow, Writer::instant);
+            out.tag(isSealed ? 1 : 0);
         }
     }
 
@@ -222,11 +241,17 @@ final class JobSchedules implements StateSection {
             if (!isEmpty() && byJob.lastKey().compareTo(job.text()) >= 0) {
                 throw Reader.malformed("the schedule of " + job + " is not in the order of names");
             }
-            put(job, new ScheduleView(in.optional(Reader::text), Parts.position(in), in.instant(), gaps(in)));
+            put(job, new ScheduleView(
+                    in.optional(Reader::text),
+                    Parts.position(in),
+                    in.instant(),
+                    gaps(in),
+                    in.flag("a cumulative job") ? Work.ALL_THAT_IS_LEFT : Work.OF_ITS_FIRING));
         }
         if (!isEmpty()) {
             outages = gaps(in);
             lastRow = in.optional(Reader::instant);
+            isSealed = in.flag("the seal");
         }
     }
 

@@ -131,6 +131,10 @@ final class NameTable implements StateSection {
         return Stream.concat(Stream.concat(like(scheduled, true), like(scheduled, false)), like(unscheduled, true));
     }
 
+    boolean isCumulative(JobName job) {
+        return like(new NameUse(NameUse.Kind.CUMULATIVE, job.text(), ""), true).findAny().isPresent();
+    }
+
     private Stream<NameUse.By> like(NameUse use, boolean isGranted) {
         return Stream.iterate(entries.ceiling(new Entry(BEFORE_ALL, use, isGranted)), Objects::nonNull, entries::higher)
                 .takeWhile(entry -> entry.isGranted() == isGranted && NameUse.BY_NAME.compare(entry.use(), use) == 0)

@@ -156,10 +156,15 @@ final class RunTable {
         schedules.follow(job, transition).filter(unused -> find(unused).isEmpty()).ifPresent(requests::cancel);
     }
 
-    /** The backup does not know what has run since, so no firing counts as missed, and no request as open. */
+    /**
+     * A backup does not know what has run since, so no firing counts as missed, and no request as open. After a sealed
+     * log, nothing has run.
+     */
     void clusterBegins() {
-        schedules.clear();
-        requests.cancelAll();
+        if (!schedules.unseal()) {
+            schedules.clear();
+            requests.cancelAll();
+        }
     }
 
     private static Supplier<Outcome> of(Outcome outcome) {

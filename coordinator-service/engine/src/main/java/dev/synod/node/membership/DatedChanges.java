@@ -6,6 +6,8 @@ import dev.synod.node.request.WallTime;
 import dev.synod.paxos.Ballot;
 import dev.synod.paxos.Configuration;
 import dev.synod.paxos.Decree;
+import dev.synod.paxos.FeatureLevel;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +17,9 @@ public final class DatedChanges {
     private final ConsensusDriver consensus;
     private final NodeClock clock;
     private Optional<Ballot> dated = Optional.empty();
+
+    /** When this node last knew of a president. On a quiet cluster, the last decree can be hours older. */
+    private Optional<Instant> presidedAt = Optional.empty();
 
     public DatedChanges(ConsensusDriver consensus, NodeClock clock) {
         this.consensus = consensus;
@@ -28,7 +33,10 @@ public final class DatedChanges {
     public void datePresidency() {
         if (isDue()) {
             dated = consensus.presidency();
-            consensus.propose(List.of(new WallTime(clock.wall(), dated).encode()));
+            var vacantSince = presidedAt.filter(at -> consensus.configuration().level() >= FeatureLevel.LEVEL_12);
+            consensus.propose(List.of(new WallTime(clock.wall(), dated, vacantSince).encode()));
+        } else if (consensus.isConnected() && (!consensus.isPresiding() || dated.equals(consensus.presidency()))) {
+            presidedAt = Optional.of(clock.wall().minusNanos(consensus.silence()));
         }
     }
 

@@ -189,7 +189,7 @@ public final class AppliedState {
     }
 
     private static List<StateChange> dated(CoordinationState state, Slot at, WallTime time) {
-        time.opened().ifPresent(ballot -> state.presidencyOpens(time.at()));
+        time.opened().ifPresent(ballot -> state.presidencyOpens(time.at(), time.vacantSince()));
         state.setWallTime(time.at());
         return time.opened().map(ballot -> presidencyOpened(state, at, ballot)).orElse(List.of());
     }

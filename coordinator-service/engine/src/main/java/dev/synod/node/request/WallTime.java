@@ -14,19 +14,26 @@ import java.util.Optional;
  * their events: it follows the opening of a presidency, and comes before a change of the members.
  *
  * <pre>
- * payload = 255 (1) time [round node]
+ * payload = 255 (1) time [round node] [vacantSince]
  * </pre>
  *
  * @param opened the presidency whose event this decree publishes
+ * @param vacantSince when its president last knew of one before it; empty if it has known of none since its start, and
+ *     below feature level 12. Then nothing is written for it
  */
-public record WallTime(Instant at, Optional<Ballot> opened) {
+public record WallTime(Instant at, Optional<Ballot> opened, Optional<Instant> vacantSince) {
 
     /** Tells this payload from a command, which begins with its feature level. */
     private static final byte KIND = -1;
 
+    public WallTime(Instant at, Optional<Ballot> opened) {
+        this(at, opened, Optional.empty());
+    }
+
     public Decree.Payload encode() {
         var out = new Writer().tag(KIND).instant(at);
         out.optional(opened, (to, ballot) -> to.number(ballot.round()).number(ballot.node().number()));
+        vacantSince.ifPresent(out::instant);
         return new Decree.Payload(out.bytes());
     }
 
@@ -38,7 +45,9 @@ public record WallTime(Instant at, Optional<Ballot> opened) {
         try {
             var in = new Reader(ByteBuffer.wrap(payload.bytes(), 1, payload.size() - 1));
             var time = new WallTime(
-                    in.instant(), in.optional(from -> new Ballot(from.number(), new NodeId(from.count()))));
+                    in.instant(),
+                    in.optional(from -> new Ballot(from.number(), new NodeId(from.count()))),
+                    in.hasMore() ? Optional.of(in.instant()) : Optional.empty());
             in.end();
             return Optional.of(time);
         } catch (IllegalArgumentException damaged) {

@@ -88,13 +88,43 @@ public final class JobCalendar {
         return history.runs().stream().filter(run -> run.endedAt().isPresent()).findFirst();
     }
 
-    /** Returns that run if it has failed or has no result, unless it is to run again or the job is paused. */
+    /**
+     * Returns that run if it has failed or has no result, and else such a run that later ones would hide. A run that is
+     * to be repeated does not count, nor does one of a paused job.
+     */
     public Optional<RunView> failure() {
         return lastEnded()
-                .filter(run -> !(run.state() instanceof RunView.State.Finished end)
-                        || end.verdict() == RunView.Verdict.FAILED)
-                .filter(run -> history.job().pause().isEmpty())
-                .filter(run -> history.waiting(run.firing()).filter(this::isInTime).isEmpty());
+                .filter(JobCalendar::isUnsuccessful)
+                .filter(run -> history.waiting(run.firing()).filter(this::isInTime).isEmpty())
+                .or(this::hiddenFailure)
+                .filter(run -> history.job().pause().isEmpty());
+    }
+
+    private static boolean isUnsuccessful(RunView run) {
+        return run.state() instanceof RunView.State.Finished end
+                ? end.verdict() == RunView.Verdict.FAILED
+                : run.state() instanceof RunView.State.Abandoned;
+    }
+
+    /** Returns a failure of the last day that was overtaken, repeated or made up, and so hardly ever the newest run. */
+    private Optional<RunView> hiddenFailure() {
+        Instant laterBegan = Instant.MAX;
+        for (RunView run : history.runs()) {
+            Instant end = run.endedAt().orElse(Instant.MIN);
+            if (end.isAfter(now.minus(DAY))
+                    && hasFailedForGood(run)
+                    && (end.isAfter(laterBegan) || run.attempt() > 1 || isLate(run.firing(), run.claimedAt()))) {
+                return Optional.of(run);
+            }
+            laterBegan = earlier(laterBegan, run.claimedAt());
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasFailedForGood(RunView run) {
+        return isUnsuccessful(run)
+                && (run.state() instanceof RunView.State.Finished || run.attempt() >= run.maxAttempts())
+                && history.waiting(run.firing()).isEmpty();
     }
 
     /** A request that no instance takes must not hide the failure for long. */
@@ -113,9 +143,13 @@ public final class JobCalendar {
 
     /** Returns whether a run for this firing should have begun by now. */
     boolean isLate(Instant firing) {
-        Duration period = Duration.between(firing, timetable.orElseThrow().next(firing));
+        return isLate(firing, now);
+    }
+
+    private boolean isLate(Instant firing, Instant at) {
+        Duration period = timetable.map(times -> Duration.between(firing, times.next(firing))).orElse(MOST_GRACE);
         Duration grace = Collections.min(List.of(MOST_GRACE, Collections.max(List.of(LEAST_GRACE, period))));
-        return lastCall(firing).plus(grace).isBefore(now);
+        return lastCall(firing).plus(grace).isBefore(at);
     }
 
     private Instant lastCall(Instant firing) {
@@ -147,7 +181,12 @@ public final class JobCalendar {
     /** Returns the missed firings of the last day that nobody has wanted so, the newest first. */
     public List<Instant> recentlyMissed() {
         Duration leeway = timetable.map(Timetable::leeway).orElse(Duration.ZERO);
-        return missed(now.minus(DAY).minus(leeway), now, RECENT).stream()
+        Instant madeUpThrough = history.schedule()
+                .filter(schedule -> schedule.work() == ScheduleView.Work.ALL_THAT_IS_LEFT)
+                .flatMap(schedule -> history.job().newest())
+                .map(RunView::firing)
+                .orElse(Instant.MIN);
+        return missed(later(madeUpThrough, now.minus(DAY).minus(leeway)), now, RECENT).stream()
                 .filter(firing -> switch (cause(firing)) {
                     case paused, still_running -> false;
                     case no_instance, no_majority, not_claimed -> true;
@@ -188,6 +227,7 @@ public final class JobCalendar {
     /** Returns why nobody has run a firing when it was due. */
     public Firing.Cause cause(Instant firing) {
         return gap(firing)
+                .filter(gap -> gap.cause() != Cause.NO_MAJORITY || inProgressAt(firing).isEmpty())
                 .map(gap -> switch (gap.cause()) {
                     case PAUSED -> Firing.Cause.paused;
                     case NO_INSTANCE -> Firing.Cause.no_instance;

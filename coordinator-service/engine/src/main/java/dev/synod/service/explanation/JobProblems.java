@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the problems of one job: it is paused, overdue, has missed firings, or its newest run has not succeeded. */
+/** Finds the problems of one job: it is paused, overdue, has missed firings, or a run has not succeeded. */
 public record JobProblems(JobCalendar calendar, Viewer viewer) {
 
     /** Returns the problems of the jobs that the viewer may read. */
@@ -63,7 +63,7 @@ public record JobProblems(JobCalendar calendar, Viewer viewer) {
     }
 
     private Item failed(RunView run) {
-        var which = "The newest run of job " + job() + ", for " + viewer.at(run.firing()) + ", ";
+        var which = "The run of job " + job() + " for " + viewer.at(run.firing()) + " ";
         return run.state() instanceof RunView.State.Finished finished
                 ? item(
                         "job-failed",

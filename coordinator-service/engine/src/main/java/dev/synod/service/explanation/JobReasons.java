@@ -56,6 +56,7 @@ public final class JobReasons {
                 .or(() -> calendar.overdueSince().map(due ->
                         "It has been overdue since " + viewer.at(due) + ", because " + explainCause(due) + "."));
         var newest = history.job().newest().map(this::explainRun);
+        calendar.failure().filter(run -> !history.job().newest().equals(Optional.of(run))).ifPresent(this::explainRun);
         var missed = calendar.recentlyMissed();
         if (obstacle.isEmpty() && !missed.isEmpty()) {
             add(

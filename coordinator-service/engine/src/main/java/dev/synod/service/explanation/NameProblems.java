@@ -54,7 +54,7 @@ public final class NameProblems {
     private static Subject subject(NameUse use) {
         return new Subject(
                 switch (use.kind()) {
-                    case JOB, SCHEDULE, UNSCHEDULED -> Subject.Kind.job;
+                    case JOB, SCHEDULE, UNSCHEDULED, CUMULATIVE -> Subject.Kind.job;
                     case ELECTION -> Subject.Kind.election;
                     case LOCK -> Subject.Kind.lock;
                 },

@@ -74,7 +74,7 @@ class EveryFieldTest {
         var play = new Play();
         var session = play.open("p");
         play.say(new Command.UseNames(session, List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "every PT1H"))));
-        play.coordination.presidencyOpens(play.now().plusSeconds(60));
+        play.coordination.presidencyOpens(play.now().plusSeconds(60), Optional.empty());
         play.coordination.rowWritten(play.now());
         var claim = new Command.ClaimRun(new JobName("bill"), Instant.EPOCH, session, "", 1);
         play.say(claim);
@@ -85,6 +85,9 @@ class EveryFieldTest {
             play.say(new Command.FailRun(end, 2, Play.TTL));
             play.say(new Command.ClaimAgain(claim, play.position(), RequestView.Force.NO));
         }
+        play.say(new Command.UseNames(session, List.of(new NameUse(NameUse.Kind.CUMULATIVE, "bill", "-"))));
+        play.say(new Command.UseNames(session, List.of(new NameUse(NameUse.Kind.SCHEDULE, "mail", "every PT1M"))));
+        play.coordination.logSealed();
         return play.coordination;
     }
 

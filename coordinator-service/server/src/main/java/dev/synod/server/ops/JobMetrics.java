@@ -37,7 +37,7 @@ record JobMetrics(List<JobCalendar> jobs, Instant now) {
                         Optional.of(seconds(job.overdueSince().orElse(now), now))),
                 each("synod_job_missed_firings", "missed ones of the newest 100 firings of the last day", job ->
                         Optional.of((double) job.recentlyMissed().size())),
-                each("synod_job_failed", "1 if the newest run that has ended failed for good or has no result", job ->
+                each("synod_job_failed", "1 if a recent run has failed for good or has no result", job ->
                         Optional.of(job.failure().isPresent() ? 1.0 : 0.0)));
     }
 

@@ -104,7 +104,7 @@ class JobController {
     @AcceptsParameters({
         ApiParameter.CATCH_UP, ApiParameter.AFTER_POSITION, ApiParameter.WAIT, ApiParameter.CONSISTENCY
     })
-    @RequiresRight(Operation.READ_JOBS)
+    @RequiresRight(Operation.RUN_JOBS)
     @ApiOperation(
             description = "Lists what the instances of a job should claim: requests, retries, abandoned runs, and the "
                     + "next firing to make up. With `wait`: as soon as the job has changed after `afterPosition` and "

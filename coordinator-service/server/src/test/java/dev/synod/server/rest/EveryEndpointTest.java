@@ -42,6 +42,7 @@ class EveryEndpointTest {
 
     private static final String ALL = "MARKER-of-all";
     private static final String OTHER = "MARKER-of-other";
+    private static final String RUNNER = "MARKER-of-runner";
 
     /** The bodies of endpoints that are told there what they are about. */
     private static final Map<String, String> NAMING = Map.of(
@@ -60,7 +61,10 @@ class EveryEndpointTest {
 
     @DynamicPropertySource
     static void callers(DynamicPropertyRegistry registry) {
-        var file = CallersUnderTest.file(bearer("all", ALL, "*:*:*"), bearer("other", OTHER, "*:*:other*"));
+        var file = CallersUnderTest.file(
+                bearer("all", ALL, "*:*:*"),
+                bearer("other", OTHER, "*:*:other*"),
+                bearer("runner", RUNNER, "jobs:run:mine"));
         registry.add("synod.security.callers", file::toString);
     }
 
@@ -114,6 +118,11 @@ class EveryEndpointTest {
     private Answered call(String secret, String line, String body) {
         int space = line.indexOf(' ');
         return http.send(with(secret, json(http.to(line.substring(space + 1)), line.substring(0, space), body)));
+    }
+
+    @Test
+    void tellsWhatIsDueToACallerThatMayOnlyRunTheJob() {
+        assertThat(call(RUNNER, "GET /v1/jobs/mine/due-runs", "").is(200).json().path("runs")).isEmpty();
     }
 
     @Test

@@ -36,7 +36,7 @@ final class JobRunCommand extends PrintingCommand {
             description = "the time at which the run was due, in UTC (default: now, as a run of its own)")
     private Optional<String> firing = Optional.empty();
 
-    @Option(names = "--force", description = "also if this firing has succeeded")
+    @Option(names = "--force", description = "also if this firing has succeeded, or is of an earlier schedule")
     private boolean force;
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "why, at most 256 characters")
