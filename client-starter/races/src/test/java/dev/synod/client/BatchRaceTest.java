@@ -30,11 +30,13 @@ class BatchRaceTest {
     /** No time passes, so a command that needs a timeout to leave is found without an answer. */
     private static void commandsMeet() {
         var sent = new CopyOnWriteArrayList<String>();
+        var failed = new CopyOnWriteArrayList<String>();
         var batcher = new Batcher<String, String>(
                 commands -> {
                     assertThat(commands).hasSizeBetween(1, LARGEST);
                     sent.addAll(commands);
                     if (commands.contains("broken")) {
+                        failed.addAll(commands);
                         throw new SynodException.Unavailable("no node answers");
                     }
                     return commands.stream().map(command -> "answer to " + command).toList();
@@ -57,9 +59,10 @@ class BatchRaceTest {
         rest();
 
         assertThat(sent).containsExactlyInAnyOrderElementsOf(answers.keySet());
-        assertThat(answers.get("broken")).isCompletedExceptionally();
         answers.forEach((command, answer) -> {
-            if (!answer.isCompletedExceptionally()) {
+            if (failed.contains(command)) {
+                assertThat(answer).isCompletedExceptionally();
+            } else {
                 assertThat(answer).isCompletedWithValue("answer to " + command);
             }
         });
