@@ -35,7 +35,7 @@ class CompletionTest {
             members TAB                  | add remove settle check
             locks --url x break y --rTAB | --reason
             elections transfer --rTAB    | --reason
-            why TAB                      | lock election job
+            why TAB                      | lock election job partition
             why lock x --fTAB            | --firing
             locks lock --pTAB            | --prefix
             bench TAB                    | locks contended writes reads local-reads

@@ -34,8 +34,8 @@ final class RandomCommands {
     static final List<LockName> LOCKS = List.of(new LockName("ledger"), new LockName("mail"), new LockName("tape"));
     static final List<HoldName> HOLDS =
             List.of(new HoldName("a"), new HoldName("b"), new HoldName("c"), new HoldName("d"), new HoldName("e"));
-    static final List<ElectionName> ELECTIONS =
-            List.of(new ElectionName("reports"), new ElectionName("billing"), new ElectionName("crawl"));
+    static final List<ElectionName> ELECTIONS = List.of(
+            new ElectionName("reports"), new ElectionName("billing"), new ElectionName("crawl:partitions:a"));
     static final List<CandidateName> CANDIDATES = List.of(
             new CandidateName("x"), new CandidateName("y"), new CandidateName("z"), new CandidateName("w"));
     static final List<JobName> JOBS = List.of(new JobName("bill"), new JobName("mail"), new JobName("sweep"));

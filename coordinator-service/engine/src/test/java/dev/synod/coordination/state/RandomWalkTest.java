@@ -134,6 +134,10 @@ class RandomWalkTest {
             compareEvents(applied);
             Picture before = picture;
             picture = new Picture();
+            boolean hasWoken = told.removeIf(new StateChange.PartitionsChanged("crawl")::equals);
+            if (!hasWoken) { // to wake the readers of a group too often does no harm
+                same(picture.ofKey, before.ofKey);
+            }
             before.changesTo(picture, command, applied.outcome()).forEach(change -> {
                 if (!told.remove(change)) {
                     fail(where() + " did not tell of " + change);
@@ -250,6 +254,8 @@ class RandomWalkTest {
         /** What the naive state shows of what changes are about. */
         private final class Picture {
 
+            private final List<CandidateView> ofKey =
+                    naive.elections.election(RandomCommands.ELECTIONS.getLast()).candidates();
             private final Map<SessionId, SessionView> sessions = new LinkedHashMap<>();
             private final Map<HoldKey, HoldView> waiting = new LinkedHashMap<>();
             private final Set<HoldName> waitingForMany = new LinkedHashSet<>();
