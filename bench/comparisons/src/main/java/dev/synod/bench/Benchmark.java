@@ -14,25 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs one comparison, from the root of a checkout. */
-@Command(
-        name = "bench/run [--no-build]",
-        showDefaultValues = true,
-        description = {
-            "Measures Synod beside its alternatives, with servers of its own on loopback. Needs Linux, and micromamba "
-                    + "for Redis and etcd. Fails if a call fails or an update is lost.",
-            "",
-            "  application  a locked transaction beside ShedLock, JdbcLockRegistry and",
-            "               Redisson; the client beside ZooKeeper; an application's start",
-            "  database     the same transaction in the mode database",
-            "  events       events of a transaction beside an outbox and Spring Modulith",
-            "  peers        the REST API beside etcd and ZooKeeper",
-            "  features     each feature through each interface, in each deployment, and",
-            "               with ten times the usual size",
-            "  unprotected  one key without a lock; it must fail with lost updates",
-            ""
-        },
-        footer = {"", "Example: bench/run application --only fenced --warm-up 20s"})
+/** Runs one comparison, from the root of a checkout. The script {@code bench/run} has the help, with the defaults. */
+@Command(name = "bench/run [--no-build]", footer = "bench/run --help says more.")
 public final class Benchmark implements Callable<Integer> {
 
     private static final String START = "start";
@@ -40,27 +23,20 @@ public final class Benchmark implements Callable<Integer> {
 
     private enum Comparison { APPLICATION, DATABASE, EVENTS, PEERS, FEATURES, UNPROTECTED }
 
-    @Parameters(paramLabel = "COMPARISON", showDefaultValue = CommandLine.Help.Visibility.NEVER)
+    @Parameters(paramLabel = "COMPARISON")
     private Comparison comparison = Comparison.APPLICATION;
 
-    @Option(names = "--only", paramLabel = "REGEX", description = "the rows whose whole name matches: 'hot|start'")
+    @Option(names = "--only", paramLabel = "REGEX")
     private Pattern only = Pattern.compile(".*");
 
-    @Option(
-            names = "--warm-up",
-            paramLabel = "DURATION",
-            defaultValue = "60s",
-            description = "load before the measurement, for Synod and for ZooKeeper; a quarter of it for each other")
+    @Option(names = "--warm-up", paramLabel = "DURATION", defaultValue = "60s")
     private Duration warmUp = Duration.ZERO;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "turns of each trial, and starts of the application")
+    @Option(names = "--rounds", paramLabel = "N")
     private int rounds = 7;
 
-    @Option(names = "--turn", paramLabel = "DURATION", defaultValue = "700ms", description = "length of a turn")
+    @Option(names = "--turn", paramLabel = "DURATION", defaultValue = "700ms")
     private Duration turn = Duration.ZERO;
-
-    @Option(names = "--help", usageHelp = true, description = "shows this text")
-    boolean wantsHelp;
 
     private Benchmark() {}
 
