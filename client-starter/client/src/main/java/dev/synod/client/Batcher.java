@@ -15,8 +15,9 @@ import java.util.function.ToIntFunction;
  * Collects the commands that threads give while a batch is under way, and sends them together in the next. Each is
  * sent once, and batches leave in the order of their commands.
  *
- * <p>A caller that finds nothing under way sends in its own thread. Other batches are sent by a thread of the executor,
- * which goes on while there are more. Whenever commands are pending, one such thread watches the time for them.
+ * <p>A caller that finds nothing under way sends in its own thread, unless another caller waits for that batch: an
+ * interrupt must fail only one of them. Other batches are sent by a thread of the executor, which goes on while there
+ * are more. Whenever commands are pending, one such thread watches the time for them.
  *
  * @param <C> a command
  * @param <A> its answer
@@ -46,7 +47,7 @@ public final class Batcher<C, A> {
         }
     }
 
-    private record Entry<C, A>(C command, int size, CompletableFuture<A> answer) {}
+    private record Entry<C, A>(C command, int size, boolean isAsked, CompletableFuture<A> answer) {}
 
     private final Sender<C, A> sender;
     private final Limits<C> limits;
@@ -79,7 +80,7 @@ public final class Batcher<C, A> {
 
     /** Sends a command whose caller waits. It waits for no company, and this thread may send it before it returns. */
     public CompletableFuture<A> ask(C command) {
-        var entry = entry(command);
+        var entry = entry(command, true);
         sendIfFree(List.of(entry));
         return entry.answer();
     }
@@ -107,7 +108,7 @@ public final class Batcher<C, A> {
 
     /** Sends a command in another thread: with the next batch, or by itself after {@code linger}. */
     public CompletableFuture<A> tell(C command, Duration linger) {
-        var entry = entry(command);
+        var entry = entry(command, false);
         lock.lock();
         try {
             long until = System.nanoTime() + linger.toNanos();
@@ -134,8 +135,8 @@ public final class Batcher<C, A> {
         }
     }
 
-    private Entry<C, A> entry(C command) {
-        return new Entry<>(command, limits.size().applyAsInt(command), new CompletableFuture<>());
+    private Entry<C, A> entry(C command, boolean isAsked) {
+        return new Entry<>(command, limits.size().applyAsInt(command), isAsked, new CompletableFuture<>());
     }
 
     private void add(Entry<C, A> entry) {
@@ -150,9 +151,11 @@ public final class Batcher<C, A> {
             long now = System.nanoTime();
             hadCompany |= now - companyUntil < 0;
             lingersUntil = now;
+            boolean othersWait = pending.stream().anyMatch(Entry::isAsked);
             own.forEach(this::add);
             // A caller sends no batch that lacks its own command.
-            batch = isDue() && (pendingSize <= limits.largest() || pending.size() == 1) ? take() : List.of();
+            boolean fits = pendingSize <= limits.largest() || pending.size() == 1;
+            batch = !othersWait && fits && isDue() ? take() : List.of();
             watch();
         } finally {
             lock.unlock();

@@ -81,6 +81,21 @@ class BatcherTest {
         assertThat(answers.get(3).join()).isEqualTo("d!");
     }
 
+    /** Its interrupt would break the request of the others. */
+    @Test
+    void aCallerDoesNotSendWhatAnotherCallerWaitsFor() throws InterruptedException {
+        var watchers = new LinkedBlockingQueue<Runnable>();
+        var batcher = batcher(NEVER, watchers::add);
+        var first = underWay(batcher);
+
+        var answers = List.of(batcher.ask("a"), batcher.tell("b"), batcher.ask("c"));
+        threads.execute(watchers.take());
+
+        assertThat(answers).map(CompletableFuture::join).containsExactly("a!", "b!", "c!");
+        assertThat(sent.take().thread()).isNotEqualTo(Thread.currentThread());
+        first.end().complete(null);
+    }
+
     @Test
     void aBatchWithoutAnAnswerHoldsOthersBackOnlyBriefly() throws InterruptedException {
         var batcher = batcher(Duration.ofMillis(10), threads);

@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Sends acquires, releases and events to one coordinator, many in one request if they come at the same time. A command
- * without company is an ordinary request. Each is tried once here; {@link Endpoints} repeats it.
+ * without company is an ordinary request. So is a release while the node is busy: only then does it get one of the
+ * node's reserved slots. Each is tried once here; {@link Endpoints} repeats it.
  */
 final class CommandSender {
 
@@ -25,6 +26,11 @@ final class CommandSender {
     /** A command counts as so large at least, so that a request never has too many. */
     private static final int SMALLEST = 64;
 
+    /** A node whose answer takes so long may be queueing requests. */
+    private static final Duration SLOW = Duration.ofMillis(100);
+
+    private static final Duration BUSY_FOR = Duration.ofSeconds(1);
+
     /** Tells a caller to send its command as a request of its own. */
     private static final Outcome ALONE = Optional::empty;
 
@@ -32,7 +38,7 @@ final class CommandSender {
     private interface Outcome extends Supplier<Optional<HttpAnswer>> {}
 
     /** @param json as an element of a request for many */
-    private record Command(ApiRequest request, Origin origin, String json) {
+    record Command(ApiRequest request, Origin origin, String json) {
 
         int size() {
             return Math.max(json.length() + 1, SMALLEST);
@@ -41,11 +47,22 @@ final class CommandSender {
 
     private final Endpoint endpoint;
     private final Batcher<Command, Outcome> batcher;
+    private final long slowNanos;
+    private final long busyForNanos;
+
+    /** By {@link System#nanoTime}. */
+    private volatile long busyUntil = System.nanoTime();
 
     CommandSender(Endpoint endpoint) {
+        this(endpoint, Batcher.Limits.usual(Command::size, LARGEST), SLOW, BUSY_FOR);
+    }
+
+    /** @param busyFor how long releases go alone after an answer that was {@code slow}, or said overloaded */
+    CommandSender(Endpoint endpoint, Batcher.Limits<Command> limits, Duration slow, Duration busyFor) {
         this.endpoint = endpoint;
-        batcher = new Batcher<>(
-                this::sendAll, Batcher.Limits.usual(Command::size, LARGEST), DaemonExecutor.onDemand("synod-batch"));
+        batcher = new Batcher<>(this::sendAll, limits, DaemonExecutor.onDemand("synod-batch"));
+        slowNanos = slow.toNanos();
+        busyForNanos = busyFor.toNanos();
     }
 
     Endpoint endpoint() {
@@ -60,10 +77,12 @@ final class CommandSender {
     /** @param joining takes the place of the request if that has company, and does not wait */
     HttpAnswer send(ApiRequest request, ApiRequest joining, Optional<String> context) {
         // An interrupt would close the connection of the others too.
-        if (Thread.currentThread().isInterrupted() || request.body().orElse("").length() > LARGEST) {
-            return endpoint.send(request, context);
+        boolean isInterrupted = Thread.currentThread().isInterrupted();
+        if (isInterrupted || needsReservedSlot(request) || request.body().orElse("").length() > LARGEST) {
+            return noted(endpoint.send(request, context));
         }
-        return await(batcher.ask(command(request, joining, context))).orElseGet(() -> endpoint.send(request, context));
+        return await(batcher.ask(command(request, joining, context)))
+                .orElseGet(() -> noted(endpoint.send(request, context)));
     }
 
     /**
@@ -72,8 +91,39 @@ final class CommandSender {
      * @param isAwaited whether somebody probably waits for its lock, so that it must not linger
      */
     CompletableFuture<Optional<HttpAnswer>> begin(ApiRequest release, Optional<String> context, boolean isAwaited) {
+        if (needsReservedSlot(release)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         var command = command(release, release, context);
         return (isAwaited ? batcher.tell(command, Duration.ZERO) : batcher.tell(command)).thenApply(Outcome::get);
+    }
+
+    private boolean needsReservedSlot(ApiRequest request) {
+        return isRelease(request) && System.nanoTime() - busyUntil < 0;
+    }
+
+    private static boolean isRelease(ApiRequest request) {
+        return request.method() == ApiRequest.Method.DELETE;
+    }
+
+    private HttpAnswer timed(ApiRequest request, Origin origin) {
+        long begin = System.nanoTime();
+        var answer = endpoint.send(request, origin);
+        if (System.nanoTime() - begin >= slowNanos) {
+            foundBusy();
+        }
+        return noted(answer);
+    }
+
+    private HttpAnswer noted(HttpAnswer answer) {
+        if (answer.worst().isOverloaded()) {
+            foundBusy();
+        }
+        return answer;
+    }
+
+    private void foundBusy() {
+        busyUntil = System.nanoTime() + busyForNanos;
     }
 
     private Command command(ApiRequest request, ApiRequest withOthers, Optional<String> context) {
@@ -107,12 +157,12 @@ final class CommandSender {
             if (first.request().mayWait()) {
                 return List.of(ALONE); // it must not hold back the next batch
             }
-            var answer = Optional.of(endpoint.send(first.request(), first.origin()));
+            var answer = Optional.of(timed(first.request(), first.origin()));
             return List.of(() -> answer);
         }
         var request = CommandsJson.request(commands.stream().map(Command::json).toList(), first.request().timeout());
         try {
-            return outcomes(commands, endpoint.send(request, Origin.NONE));
+            return outcomes(commands, timed(request, Origin.NONE));
         } catch (SynodException silent) {
             return Collections.nCopies(commands.size(), () -> {
                 var why = String.valueOf(silent.getMessage());
@@ -126,8 +176,10 @@ final class CommandSender {
     private List<Outcome> outcomes(List<Command> commands, HttpAnswer whole) {
         if (!whole.isSuccess()) {
             // Alone, a malformed command fails no other, and a release is admitted before other requests.
-            boolean isRefused = whole.status() / 100 == 4 || whole.isOverloaded();
-            return Collections.nCopies(commands.size(), isRefused ? ALONE : () -> Optional.of(whole));
+            Outcome refused = whole.status() / 100 == 4 ? ALONE : () -> Optional.of(whole);
+            return commands.stream()
+                    .map(command -> whole.isOverloaded() && isRelease(command.request()) ? ALONE : refused)
+                    .toList();
         }
         if (whole.commands().size() != commands.size()) {
             throw endpoint.foreign(whole);
