@@ -50,6 +50,7 @@ final class Comparisons {
                 Row.of("fenced", MANY, locks.fenced(CLUSTER), locks.shedLock()),
                 Row.of("single", ONE, synod, locks.shedLock()),
                 Row.of("hot", HOT, synod, locks.lockRegistry()),
+                Row.of("hot-fenced", HOT, locks.fenced(CLUSTER), locks.lockRegistry()),
                 Row.of("advisory", MANY, synod, locks.advisoryLock()),
                 Row.of("unlocked", MANY, synod, locks.noLock()),
                 Row.of("zookeeper", MOST, client.locks(), peers.zooKeeperLocks()));
@@ -61,7 +62,8 @@ final class Comparisons {
                 Row.of("jdbc", MANY, synod, locks.shedLock(), locks.lockRegistry()),
                 Row.of("fenced", MANY, locks.fenced(DATABASE), locks.shedLock()),
                 Row.of("single", ONE, synod, locks.shedLock()),
-                Row.of("hot", HOT, synod, locks.lockRegistry()));
+                Row.of("hot", HOT, synod, locks.lockRegistry()),
+                Row.of("hot-fenced", HOT, locks.fenced(DATABASE), locks.lockRegistry()));
     }
 
     List<Row> events() {
