@@ -50,14 +50,6 @@ public final class FenceGuard {
     /** By the URL of each MySQL or MariaDB. A routing DataSource has several. */
     private final Map<String, Boolean> isGalera = new ConcurrentHashMap<>();
 
-    private final AtomicReference<Sight> sight = new AtomicReference<>(Sight.UNKNOWN);
-
-    /**
-     * Whether transactions see the rows that were raised before them. They do not if the application chooses a tenant's
-     * database or schema only for the transaction. Each transaction must then look, and store its token there.
-     */
-    private enum Sight { UNKNOWN, SAME_ROWS, OTHER_ROWS }
-
     public FenceGuard(DataSource dataSource) {
         this(dataSource, TableSchema.DEFAULT);
     }
@@ -225,8 +217,11 @@ public final class FenceGuard {
         inTransaction(connection -> {
             var row = new GuardRow(connection, schema, name, fencingToken);
             boolean hasJoined = holder.equals(ofCaller);
-            var reliable = raise.filter(left -> !hasJoined && left.token() == fencingToken && sees(row, left));
-            int isolation = reliable.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
+            // An application may choose a tenant's database or schema only for the transaction. Other holders check
+            // the row there, so the token must be in it before the first read.
+            var inSameDatabase = raise.filter(left -> !hasJoined && left.key().equals(row.key()));
+            var reliable = inSameDatabase.filter(Raise::isInOnlyTable);
+            int isolation = inSameDatabase.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
             var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable);
             boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
             if (reliable.isEmpty() && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
@@ -246,14 +241,6 @@ public final class FenceGuard {
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
-    }
-
-    /** Only the first transaction asks the database. If a later one sees another row, its last check fails. */
-    private boolean sees(GuardRow row, Raise raise) {
-        if (sight.get() == Sight.UNKNOWN) {
-            sight.compareAndSet(Sight.UNKNOWN, row.isAsLeftBy(raise) ? Sight.SAME_ROWS : Sight.OTHER_ROWS);
-        }
-        return sight.get() == Sight.SAME_ROWS;
     }
 
     /** To ask the connection would cost a round trip. */
@@ -361,12 +348,7 @@ public final class FenceGuard {
                     if (guard.rewriteInGalera(row)) {
                         LockedRow.note(guard.dataSource, name);
                     }
-                    try {
-                        raise.ifPresentOrElse(left -> row.confirm(isolation, left), () -> row.confirm(isolation));
-                    } catch (GuardRow.LostRaiseException lost) {
-                        guard.sight.set(Sight.OTHER_ROWS); // or the calls of some tenants would never commit
-                        throw lost;
-                    }
+                    raise.ifPresentOrElse(left -> row.confirm(isolation, left), () -> row.confirm(isolation));
                 });
                 LockedRow.noteCheck(guard.dataSource, name, fencingToken);
             }

@@ -41,14 +41,19 @@ final class GuardRow {
                 on conflict (name) do update set token = excluded.token, raised_at = excluded.raised_at
                 where f.token < excluded.token
                 returning token, raised_at)
-            select token, raised_at, current_setting('transaction_isolation'){sync}
+            select token, raised_at, current_setting('transaction_isolation'), {only}{sync}
             from (table found union all table stored) as f""";
+
+    /** Whether no other schema of the database has a table of this name, so that no search path finds another. */
+    private static final String NO_SECOND_TABLE =
+            "not exists (select from pg_catalog.pg_class where relname = '" + FenceGuard.TABLE + "' offset 1)";
 
     /** The last argument ends the setting with the statement's transaction. */
     private static final String UNSYNCED = ", set_config('synchronous_commit', 'off', true)";
 
     private final Connection connection;
     private final String table;
+    private final boolean isQualified;
     private final String name;
     private final long token;
 
@@ -58,6 +63,7 @@ final class GuardRow {
         }
         this.connection = connection;
         this.table = schema.qualify(FenceGuard.TABLE);
+        this.isQualified = schema.name().isPresent();
         this.name = name;
         this.token = token;
     }
@@ -91,7 +97,9 @@ final class GuardRow {
 
     private Optional<Raise> upsert(Raise.Sync sync) throws SQLException {
         var warning = RowWaitWarning.schedule(table, name);
-        var sql = UPSERT.replace("{table}", table).replace("{sync}", sync == Raise.Sync.AT_ONCE ? "" : UNSYNCED);
+        var sql = UPSERT.replace("{table}", table)
+                .replace("{only}", isQualified ? "true" : NO_SECOND_TABLE)
+                .replace("{sync}", sync == Raise.Sync.AT_ONCE ? "" : UNSYNCED);
         try (var statement = connection.prepareStatement(sql)) {
             statement.setString(1, name);
             statement.setLong(2, token);
@@ -107,21 +115,18 @@ final class GuardRow {
                     case "repeatable read" -> Connection.TRANSACTION_REPEATABLE_READ;
                     default -> Connection.TRANSACTION_READ_COMMITTED;
                 };
-                return Optional.of(new Raise(token, answer.getObject(2, OffsetDateTime.class), isolation));
+                var at = answer.getObject(2, OffsetDateTime.class);
+                return Optional.of(new Raise(key(), at, isolation, answer.getBoolean(4)));
             }
         } finally {
             warning.cancel();
         }
     }
 
-    /** Whether this transaction sees the row that a raise has left. Does not wait for locks. */
-    boolean isAsLeftBy(Raise raise) {
-        return isAsLeftBy(raise, "");
-    }
-
-    private boolean isAsLeftBy(Raise raise, String lock) {
-        try (var statement =
-                connection.prepareStatement("select token, raised_at from " + table + " where name = ?" + lock)) {
+    /** Locks the row, and returns whether it is the one that a raise has left. */
+    private boolean isAsLeftBy(Raise raise) {
+        try (var statement = connection.prepareStatement(
+                "select token, raised_at from " + table + " where name = ?" + Dialect.POSTGRESQL.lock)) {
             statement.setString(1, name);
             try (var answer = statement.executeQuery()) {
                 if (!answer.next()) {
@@ -199,12 +204,13 @@ final class GuardRow {
      * As {@link #confirm(int)}, in a transaction that has not looked at the row. If the row is not the one that the
      * raise has left, an older holder may have committed since this transaction's first read.
      *
-     * @throws LostRaiseException if so
+     * @throws CannotAcquireLockException if so
      */
     void confirm(int isolation, Raise raise) {
         staleIfChanged(isolation, () -> {
-            if (!isAsLeftBy(raise, Dialect.POSTGRESQL.lock)) {
-                throw new LostRaiseException(name, token);
+            if (!isAsLeftBy(raise)) {
+                throw new CannotAcquireLockException("the guard row of " + name + " has lost the token " + token
+                        + ", for example in a crash of the database: repeat this transaction");
             }
         });
     }
@@ -347,21 +353,18 @@ final class GuardRow {
     /** Identifies this token in this row, if the database is MySQL or MariaDB. */
     Optional<StoredTokens.Key> keyInMySql() {
         try {
-            return Dialect.of(connection) == Dialect.MYSQL
-                    ? Optional.of(new StoredTokens.Key(
-                            connection.getMetaData().getURL(), connection.getCatalog(), name, token))
-                    : Optional.empty();
+            return Dialect.of(connection) == Dialect.MYSQL ? Optional.of(key()) : Optional.empty();
         } catch (SQLException failed) {
             throw translated(failed);
         }
     }
 
-    /** The row is not as a raise has left it, and has no larger token either. */
-    static final class LostRaiseException extends CannotAcquireLockException {
-
-        LostRaiseException(String name, long token) {
-            super("the guard row of " + name + " has lost the token " + token
-                    + ", for example in a crash of the database: repeat this transaction");
+    /** Identifies the database, the name and the token. PostgreSQL's driver asks at most once for each connection. */
+    StoredTokens.Key key() {
+        try {
+            return new StoredTokens.Key(connection.getMetaData().getURL(), connection.getCatalog(), name, token);
+        } catch (SQLException failed) {
+            throw translated(failed);
         }
     }
 

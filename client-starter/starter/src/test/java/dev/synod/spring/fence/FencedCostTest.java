@@ -19,7 +19,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.SocketFactory;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -46,8 +49,12 @@ class FencedCostTest {
     private static final String REPEATABLE_READ = "TRANSACTION_REPEATABLE_READ";
     private static final String SERIALIZABLE = "TRANSACTION_SERIALIZABLE";
 
+    /** The cost depends on the other tables in the database, so this class has its own. */
+    private static final String DATABASE = newDatabase();
+
     private final String schema = "cost_" + UUID.randomUUID().toString().replace("-", "");
-    private final String url = Postgres.url() + "?user=postgres&currentSchema=" + schema;
+    private final String tenant = schema + "_tenant";
+    private final String url = urlOf(DATABASE);
 
     /** Another process. */
     private final JdbcTemplate other = new JdbcTemplate(new DriverManagerDataSource(url));
@@ -79,6 +86,11 @@ class FencedCostTest {
                     initially deferred for each row execute function note()""");
     }
 
+    @AfterEach
+    void dropTables() {
+        other.execute("drop schema if exists " + schema + ", " + tenant + " cascade");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {READ_COMMITTED, REPEATABLE_READ, SERIALIZABLE})
     void aWritingMethodMakesTwoMoreRoundTripsAndOneSynchronousCommit(String isolation) {
@@ -91,6 +103,20 @@ class FencedCostTest {
                 .withConfiguration(AutoConfigurations.of(HibernateJpaAutoConfiguration.class))
                 .withUserConfiguration(FencedApplicationTest.WithHibernate.class)
                 .run(this::assertCost);
+    }
+
+    @Test
+    void aSecondGuardTableCostsOneMoreRoundTripUnlessTheSchemaIsNamed() {
+        createTenant();
+
+        postgres.run(application -> assertThat(addedRoundTrips(used(application))).isEqualTo(3));
+        postgres.withPropertyValues(TableSchema.SETTING + "=" + schema)
+                .run(application -> assertThat(addedRoundTrips(application.getBean(Till.class))).isEqualTo(2));
+    }
+
+    private static int addedRoundTrips(Till till) {
+        under("till", 2, () -> till.add(() -> {}));
+        return roundTrips(() -> under("till", 2, () -> till.add(() -> {}))) - roundTrips(() -> till.unfenced(() -> {}));
     }
 
     private void assertCost(ApplicationContext application) {
@@ -167,36 +193,103 @@ class FencedCostTest {
             under("till", 2, () -> till.add(() -> {}));
 
             assertThat(amount()).isEqualTo(101);
+            assertThat(addedRoundTrips(till)).isEqualTo(2);
+        });
+    }
+
+    /** Holders that join a transaction, and those of 0.1.0, check only the row that their transaction sees. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionInTheSchemaOfATenantLocksOutOlderHoldersThereBeforeItReads(boolean isFirstCall) {
+        createTenant();
+        postgres.run(application -> {
+            var till = isFirstCall ? application.getBean(Till.class) : used(application);
+            application.getBean(ConfigurableTransactionManager.class).addListener(new TransactionExecutionListener() {
+                @Override
+                public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+                    enterTenant(application);
+                }
+            });
+
+            under("till", 2, () -> till.add(() -> assertThatThrownBy(() ->
+                            other.execute("select token from " + tenant + ".synod_fence for share nowait"))
+                    .hasStackTraceContaining("could not obtain lock")));
+
+            assertThat(amount()).isEqualTo(isFirstCall ? 1 : 2);
+            assertThat(tokenOfTenant()).isEqualTo(2);
         });
     }
 
     @Test
-    void aTransactionInTheSchemaOfATenantStoresItsTokenThere() {
-        var tenant = schema + "_tenant";
-        other.execute("create schema " + tenant);
-        other.execute("create table " + tenant + ".synod_fence (like synod_fence including all)");
+    void aMethodThatEntersTheSchemaOfATenantIsCheckedThere() {
+        createTenant();
         postgres.run(application -> {
-            var jdbc = application.getBean(JdbcTemplate.class);
-            application.getBean(ConfigurableTransactionManager.class).addListener(new TransactionExecutionListener() {
-                @Override
-                public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-                    jdbc.execute("set local search_path = " + tenant + ", " + schema);
-                }
-            });
-
             var till = used(application);
+
+            under("till", 2, () -> till.add(() -> enterTenant(application)));
+            assertThat(tokenOfTenant()).isEqualTo(2);
+
+            other.update("update " + tenant + ".synod_fence set token = 3");
+            assertThatThrownBy(() -> under("till", 2, () -> till.add(() -> enterTenant(application))))
+                    .isInstanceOf(StaleFencingTokenException.class);
+            assertThat(amount()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aTransactionInTheDatabaseOfATenantStoresItsTokenThere() {
+        var ofTenant = new DriverManagerDataSource(urlOf(newDatabase()));
+        var there = new JdbcTemplate(ofTenant);
+        there.execute("create schema " + schema + "; create table till as select 0 as amount");
+        new TableInitializer(ofTenant, DatabaseInitializationMode.ALWAYS, "fence").initializeDatabase();
+        var current = new AtomicReference<>(new DriverManagerDataSource(url));
+        var routing = new DelegatingDataSource(current.get()) {
+            @Override
+            public DataSource getTargetDataSource() {
+                return current.get();
+            }
+        };
+        postgres.withBean(DataSource.class, () -> routing).run(application -> {
+            var till = used(application);
+            beforeNextTransaction(application, () -> current.set(ofTenant));
+
             under("till", 2, () -> till.add(() -> {}));
 
-            assertThat(amount()).isEqualTo(2);
-            assertThat(other.queryForObject("select token from " + tenant + ".synod_fence", Long.class)).isEqualTo(2);
+            assertThat(there.queryForObject("select amount from till", Long.class)).isEqualTo(1);
+            assertThat(there.queryForObject("select token from synod_fence", Long.class)).isEqualTo(2);
         });
+    }
+
+    private static String newDatabase() {
+        var name = "cost_" + UUID.randomUUID().toString().replace("-", "");
+        new JdbcTemplate(new DriverManagerDataSource(Postgres.url() + "?user=postgres"))
+                .execute("create database " + name);
+        return name;
+    }
+
+    private String urlOf(String database) {
+        return Postgres.url().replaceFirst("[^/]*$", database) + "?user=postgres&currentSchema=" + schema;
+    }
+
+    private void createTenant() {
+        other.execute("create schema " + tenant);
+        other.execute("create table " + tenant + ".synod_fence (like synod_fence including all)");
+        other.execute("insert into " + tenant + ".synod_fence (name, token, raised_at) values ('till', 1, now())");
+    }
+
+    private void enterTenant(ApplicationContext application) {
+        application.getBean(JdbcTemplate.class).execute("set local search_path = " + tenant + ", " + schema);
+    }
+
+    private @Nullable Long tokenOfTenant() {
+        return other.queryForObject("select token from " + tenant + ".synod_fence", Long.class);
     }
 
     private ApplicationContextRunner with(String isolation) {
         return postgres.withPropertyValues("spring.datasource.hikari.transaction-isolation=" + isolation);
     }
 
-    /** The first call of an application also finds out whether its transactions see the raised rows. */
+    /** Makes a first call, in which the driver may ask for the name of its database. */
     private static Till used(ApplicationContext application) {
         var till = application.getBean(Till.class);
         under("till", 1, () -> till.add(() -> {}));
