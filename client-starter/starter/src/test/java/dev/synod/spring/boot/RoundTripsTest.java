@@ -82,7 +82,7 @@ class RoundTripsTest {
     }
 
     @Test
-    void aLockedMethodAsksOnceForItsLockAndOnceToGiveItBack() {
+    void aMethodWithoutAWaitAsksOnceForItsLockAndOnceToGiveItBack() {
         var address = "http://127.0.0.1:" + coordinator.getAddress().getPort();
         try (var application = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
@@ -110,10 +110,10 @@ class RoundTripsTest {
         }
     }
 
-    /** What is locked. */
+    /** With a wait, its release could share a request with the next call: see {@code BatchedCommandsIT}. */
     static class Ledger {
 
-        @DistributedLock(name = "ledger-#{#account}")
+        @DistributedLock(name = "ledger-#{#account}", waitAtMost = "0s")
         public long book(long account) {
             return account;
         }
