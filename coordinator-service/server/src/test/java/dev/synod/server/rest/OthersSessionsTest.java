@@ -107,6 +107,9 @@ class OthersSessionsTest {
             entry("DELETE /v1/jobs/{job}", List.of()),
             entry("PUT /v1/jobs/{job}/pause", List.of()),
             entry("DELETE /v1/jobs/{job}/pause", List.of()),
+            entry("POST /v1/jobs/{job}/run-requests", List.of()),
+            entry("DELETE /v1/jobs/{job}/run-requests/{firing}", List.of()),
+            entry("POST /v1/commands", List.of()), // its status is always 200, so it has a test of its own
             entry(
                     "POST /v1/topics/{topic}/events",
                     List.of(Attempt.of("/v1/topics/{name}/events", "{\"session\":\"{session}\",\"type\":\"t\"}", 201))),
@@ -326,7 +329,7 @@ class OthersSessionsTest {
                     .replaceAll("\\{(id|other)}", event)
                     .replace("{firing}", FIRING)
                     .replaceAll("\\{(hold|candidate|consumer)}", "h")
-                    .replaceAll("\\{(lock|election|job|topic)}", "{name}"));
+                    .replaceAll("\\{(lock|election|job|topic|group)}", "{name}"));
             var request = with(OPERATOR, http.to(path)).header("Synod-Session", session);
             var body = http.client().send(request.build(), BodyHandlers.ofInputStream());
             assertThat(body.statusCode()).as(path).isLessThan(500);
@@ -334,6 +337,14 @@ class OthersSessionsTest {
         }
         assertThat(coordinator.submitted()).hasSize(commands);
         assertThat(coordinator.renewed()).hasSize(renewals);
+    }
+
+    @Test
+    void aNeighbourMayNotReleaseItAmongManyCommands() {
+        var release = "{\"commands\":[{\"method\":\"DELETE\",\"path\":\"/v1/locks/{name}/holds/h\"}]}";
+
+        assertThat(call(NEIGHBOUR, "POST", "/v1/commands", release).response().body()).contains("[{\"status\":403");
+        assertThat(call(OWNER, "POST", "/v1/commands", release).response().body()).contains("[{\"status\":204");
     }
 
     @Test
