@@ -23,15 +23,15 @@ class LongestWaitsTest {
     private final String b = people.session("b");
     private final String c = people.session("c");
 
-    /** b has waited for the ledger for 8 minutes; c for the audit for 5, and for the ledger for none. */
+    /** b has waited for the ledger for 8 seconds; c for the audit for 5, and for the ledger for none. */
     @BeforeEach
     void queue() {
         people.ask("ledger", a, "exclusive");
         people.ask("audit", b, "exclusive");
         people.ask("ledger", b, "exclusive");
-        people.advance(Duration.ofMinutes(3));
+        people.advance(Duration.ofSeconds(3));
         people.ask("audit", c, "exclusive");
-        people.advance(Duration.ofMinutes(5));
+        people.advance(Duration.ofSeconds(5));
         people.ask("ledger", c, "exclusive");
     }
 
@@ -40,14 +40,14 @@ class LongestWaitsTest {
         return people.done(service.waits(session, Optional.of(limit), access, people.request()));
     }
 
-    private long minutes(TimedWait wait) {
-        return Duration.between(wait.since(), people.now()).toMinutes();
+    private long seconds(TimedWait wait) {
+        return Duration.between(wait.since(), people.now()).toSeconds();
     }
 
     @Test
     void eachLockHasItsLongestWait() {
         assertThat(waits(Optional.empty(), "10", ReadAccess.ALL).waits())
-                .extracting(TimedWait::lock, TimedWait::session, this::minutes, TimedWait::queueLength)
+                .extracting(TimedWait::lock, TimedWait::session, this::seconds, TimedWait::queueLength)
                 .containsExactly(tuple("ledger", b, 8L, 2), tuple("audit", c, 5L, 1));
         assertThat(waits(Optional.empty(), "1", ReadAccess.ALL)).satisfies(first -> {
             assertThat(first.waits()).singleElement().extracting(TimedWait::heldBy).isEqualTo(Optional.of(a));
@@ -58,7 +58,7 @@ class LongestWaitsTest {
     @Test
     void aSessionHasAllItsWaitsAndNotItsHolds() {
         assertThat(waits(Optional.of(c), "10", ReadAccess.ALL).waits())
-                .extracting(TimedWait::lock, TimedWait::queuePosition, this::minutes)
+                .extracting(TimedWait::lock, TimedWait::queuePosition, this::seconds)
                 .containsExactly(tuple("audit", 1, 5L), tuple("ledger", 2, 0L));
         assertThat(waits(Optional.of(a), "10", ReadAccess.ALL).waits()).isEmpty();
     }
@@ -79,7 +79,7 @@ class LongestWaitsTest {
         var trimmed = new WaitFacts(facts.waits(), facts.events().subList(3, 5));
 
         assertThat(trimmed.longest(10, new Viewer(people.now(), ReadAccess.ALL)).waits())
-                .extracting(TimedWait::exact, this::minutes)
+                .extracting(TimedWait::exact, this::seconds)
                 .containsExactly(tuple(false, 5L));
     }
 }
