@@ -313,6 +313,11 @@ public final class Node implements ClusterNode, Transport.Inbox {
     }
 
     @Override
+    public Position applied() {
+        return core.applied();
+    }
+
+    @Override
     public NodeStatus status() {
         if (!isStalled() && awaitEndOfTurn()) {
             try {

@@ -669,6 +669,11 @@ final class NodeCore implements ConsensusDriver.Listener {
         return state.firstPositions();
     }
 
+    /** Any thread may call this. */
+    Position applied() {
+        return new Position(consensus.delivery().last().number());
+    }
+
     NodeCounters counters() {
         return counters;
     }

@@ -58,6 +58,17 @@ class EarlyAnswersTest {
         assertThat(syncsAtAnswer).isCompletedWithValue(before + 1);
     }
 
+    /** The port's event loop asks for it with each batch of commands, and must not wait for the sync either. */
+    @Test
+    void theAppliedPositionIsKnownBeforeTheTurnEnds() {
+        var answer = voteWithNews();
+        var appliedAtAnswer = answer.thenApply(done -> follower.applied());
+
+        table.advance(HOP);
+
+        assertThat(appliedAtAnswer).isCompletedWithValue(((Answer.Done<?>) answer.join()).position());
+    }
+
     @Test
     void theVoteStillWaitsForItsSyncAndTheNextTurnIsDueAtOnce() {
         var answer = voteWithNews();

@@ -26,7 +26,7 @@ public final class DecreeDelivery {
     private final NodeClock clock;
     private final CommandTimings timings;
     private final ArrayDeque<Deliver> waiting = new ArrayDeque<>();
-    private Slot delivered = Slot.ZERO;
+    private volatile Slot delivered = Slot.ZERO;
     private Ballot opened = Ballot.ZERO;
     private int pauses;
     /** How long this turn may still deliver. Before the first turn there is no limit. */
@@ -81,7 +81,7 @@ public final class DecreeDelivery {
         deliver();
     }
 
-    /** The last delivered slot. */
+    /** The last delivered slot. Any thread may call this. */
     public Slot last() {
         return delivered;
     }

@@ -1,6 +1,5 @@
 package dev.synod.node.port;
 
-import dev.synod.coordination.name.Position;
 import dev.synod.paxos.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -8,11 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** A coordinator that is a node of a cluster. */
 public interface ClusterNode extends Coordinator, ClusterAdministration {
-
-    @Override
-    default Position applied() {
-        return new Position(status().appliedThrough().number());
-    }
 
     /**
      * Hands the presidency over to {@code to}, or else to the most advanced peer. Completes with true when this node

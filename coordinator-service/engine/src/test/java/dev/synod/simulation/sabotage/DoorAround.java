@@ -102,6 +102,11 @@ class DoorAround implements ClusterNode {
     }
 
     @Override
+    public Position applied() {
+        return honest.applied();
+    }
+
+    @Override
     public NodeStatus status() {
         return honest.status();
     }

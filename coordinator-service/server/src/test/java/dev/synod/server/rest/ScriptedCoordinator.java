@@ -261,6 +261,11 @@ final class ScriptedCoordinator implements ClusterNode {
     }
 
     @Override
+    public Position applied() {
+        return new Position(status().appliedThrough().number());
+    }
+
+    @Override
     public NodeStatus status() {
         return standing.orElseGet(node::status);
     }
