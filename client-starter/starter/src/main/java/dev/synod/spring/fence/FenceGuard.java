@@ -237,7 +237,7 @@ public final class FenceGuard {
                 return;
             }
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
-            if (ListenerPhase.hasCommitBegun()) {
+            if (hasJoined && ListenerPhase.hasCommitBegun()) { // a new transaction saves the walk of the stack
                 lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
             }
         });
