@@ -122,7 +122,7 @@ class LeaseLogTest {
         client.holds.add(() -> ScriptedClient.held("s1", 1043));
         client.runs.add(() -> new Run(
                 "report", ScriptedClient.WHENEVER, Run.State.claimed, "p", "s1", 1, 3, 1044, 1044,
-                ScriptedClient.WHENEVER, Optional.empty(), Optional.empty(), Optional.empty()));
+                ScriptedClient.WHENEVER, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
         new SessionLocks(client, keeper, timers, timers).acquire("ledger", Duration.ZERO);
         new SessionRuns(client, keeper, timers, timers).claim("report", ScriptedClient.WHENEVER, 3);
         lead(1045);

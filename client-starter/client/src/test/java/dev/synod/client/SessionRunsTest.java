@@ -54,6 +54,7 @@ class SessionRunsTest {
                 ScriptedClient.WHENEVER,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

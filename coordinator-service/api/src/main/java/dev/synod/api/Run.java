@@ -36,25 +36,6 @@ public record Run(
         Optional<String> detail,
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> forcedRepeats) {
 
-    /** Creates a run that was never repeated by force. */
-    public Run(
-            String job,
-            Instant firing,
-            State state,
-            String runner,
-            String session,
-            int attempt,
-            int maxAttempts,
-            long fencingToken,
-            long claimedPosition,
-            Instant claimedAt,
-            Optional<Long> finishedPosition,
-            Optional<Instant> finishedAt,
-            Optional<String> detail) {
-        this(job, firing, state, runner, session, attempt, maxAttempts, fencingToken, claimedPosition, claimedAt,
-                finishedPosition, finishedAt, detail, Optional.empty());
-    }
-
     /** 0, and one more with each forced repetition. Retries and take-overs keep it. */
     public int round() {
         return forcedRepeats.orElse(0);

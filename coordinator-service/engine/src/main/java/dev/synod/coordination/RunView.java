@@ -38,20 +38,6 @@ public record RunView(
     /** The firing of a task that runs once for all time. The state never forgets that such a run has succeeded. */
     public static final Instant ONCE = Instant.ofEpochMilli(0);
 
-    /** Creates a run that was never repeated by force. */
-    public RunView(
-            JobName job,
-            Instant firing,
-            State state,
-            String runner,
-            SessionId session,
-            int attempt,
-            int maxAttempts,
-            Position claimed,
-            Instant claimedAt) {
-        this(job, firing, state, runner, session, attempt, maxAttempts, claimed, claimedAt, 0);
-    }
-
     public boolean hasSucceeded() {
         return state instanceof State.Finished finished && finished.verdict() == Verdict.SUCCEEDED;
     }

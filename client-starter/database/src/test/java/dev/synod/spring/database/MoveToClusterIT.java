@@ -30,8 +30,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Timeout(600)
 class MoveToClusterIT {
 
-    private static final String LAUNCHER = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
-
     private final String url = Databases.postgres();
     private final JdbcTemplate books = Branch.books(url);
     private final List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
@@ -137,7 +135,7 @@ class MoveToClusterIT {
     }
 
     private ProcessBuilder command(String... arguments) {
-        var line = Stream.concat(Stream.of(LAUNCHER), Stream.of(arguments)).toList();
+        var line = Stream.concat(Stream.of(ThreeNodes.LAUNCHER), Stream.of(arguments)).toList();
         return new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true);
     }
 }

@@ -3,7 +3,6 @@ package dev.synod.spring.database;
 import static dev.synod.spring.database.Databases.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.testreport.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +30,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Isolated("it measures times")
 class PartitionsIT {
 
-    private static final String LAUNCHER = Path.of("..", "..", "synod").toAbsolutePath().normalize().toString();
-
     private final String url = Databases.postgres();
     private final JdbcTemplate books = Databases.jdbc(url);
     private final List<String> settings = new ArrayList<>(List.of("spring.datasource.hikari.maximum-pool-size=2"));
-    private final List<Process> nodes = new ArrayList<>();
+    private final ThreeNodes nodes = new ThreeNodes();
     private final List<TenantInstance> running = new ArrayList<>();
     private final List<Long> handOverMillis = new ArrayList<>();
     private Path logs = Path.of("target");
@@ -50,7 +47,7 @@ class PartitionsIT {
     @AfterEach
     void end() {
         running.forEach(TenantInstance::end);
-        nodes.forEach(node -> node.destroyForcibly().onExit().join());
+        nodes.close();
     }
 
     @Test
@@ -234,28 +231,7 @@ class PartitionsIT {
     }
 
     private void startCluster() throws IOException {
-        var members = IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> node + "=127.0.0.1:" + Ports.free())
-                .collect(Collectors.joining(","));
-        var endpoints = new ArrayList<String>();
-        for (int node = 1; node <= 3; node++) {
-            int port = Ports.free();
-            endpoints.add("http://127.0.0.1:" + port);
-            nodes.add(new ProcessBuilder(
-                            LAUNCHER,
-                            "server",
-                            "--synod.cluster.id=shop",
-                            "--synod.node.id=" + node,
-                            "--synod.node.data-dir=" + directory.resolve("node" + node),
-                            "--synod.cluster.members=" + members,
-                            "--server.port=" + port)
-                    .redirectErrorStream(true)
-                    .redirectOutput(Path.of("target", "partitions-node" + node + ".log").toFile())
-                    .start());
-        }
-        settings.addAll(List.of(
-                "synod.client.mode=sidecar",
-                "synod.client.start=lazy",
-                "synod.client.endpoints=" + String.join(",", endpoints)));
+        nodes.start("partitions", directory);
+        settings.addAll(List.of("synod.client.mode=sidecar", "synod.client.start=lazy", nodes.endpoints()));
     }
 }

@@ -207,7 +207,7 @@ class TakeOversTest {
         synchronized void abandoned(String job, Instant firing) {
             runs.add(new Run(
                     job, firing, Run.State.abandoned, "p", "p@1", 1, 3, 2, 2, firing,
-                    Optional.of(position), Optional.of(now), Optional.empty()));
+                    Optional.of(position), Optional.of(now), Optional.empty(), Optional.empty()));
             change();
         }
 

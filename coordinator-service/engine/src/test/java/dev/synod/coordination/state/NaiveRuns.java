@@ -196,7 +196,8 @@ final class NaiveRuns {
                 attempt,
                 maxAttempts,
                 all.now,
-                all.wall);
+                all.wall,
+                0);
         runs.add(run);
         changed.put(run.job(), all.now);
         return new Outcome.RunFound(run);
@@ -249,7 +250,8 @@ final class NaiveRuns {
                 run.attempt(),
                 run.maxAttempts(),
                 run.claimed(),
-                run.claimedAt());
+                run.claimedAt(),
+                0);
         runs.remove(run);
         runs.add(ended);
         changed.put(run.job(), all.now);

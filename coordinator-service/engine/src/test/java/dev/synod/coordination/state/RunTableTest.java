@@ -70,7 +70,8 @@ class RunTableTest {
                     1,
                     2,
                     play.position(),
-                    play.now());
+                    play.now(),
+                    0);
             assertThat(first).isEqualTo(new Outcome.RunFound(run));
             assertThat(claim(1, q)).isEqualTo(new Outcome.AlreadyClaimed(Optional.of(run)));
             assertThat(claim(1, p)).as("a retry").isEqualTo(first);

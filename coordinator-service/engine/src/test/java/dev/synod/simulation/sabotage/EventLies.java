@@ -179,7 +179,8 @@ final class EventLies {
                 run.attempt(),
                 run.maxAttempts(),
                 run.claimed(),
-                run.claimedAt());
+                run.claimedAt(),
+                0);
     }
 
     // ---- what readers are shown

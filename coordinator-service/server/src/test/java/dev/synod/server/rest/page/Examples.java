@@ -128,6 +128,7 @@ final class Examples {
             AT,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     private static final JobPause PAUSE = new JobPause(RUN.job(), "no paper", "anna", 1090, AT);
