@@ -189,7 +189,7 @@ public final class NodeClient {
         return join(coordinator.renew(session, query, time(request)), new Answer.Overloaded<>(), request);
     }
 
-    /** As {@link #renew}, but some milliseconds later, together with other sessions. */
+    /** As {@link #renew}, but perhaps some milliseconds later, together with other sessions. */
     <T> Deferred<Answer<T>> keepAlive(
             SessionId session, Function<CoordinationState, T> query, Predicate<T> isShort, RequestContext request) {
         return whenRead(coordinator.keepAlive(session, query, time(request)), isShort, request);

@@ -23,10 +23,31 @@ class KeepAlivesTest {
     private final Table table = new Table(3);
     private final AtomicInteger questions = new AtomicInteger();
 
+    /** {@code synod lock} confirms its lock with one, and has the lock meanwhile. */
+    @Test
+    void oneAfterAQuietTimeWaitsForNoOthers() {
+        var session = table.openSession();
+        var follower = table.others(table.president()).getFirst();
+
+        for (int round = 0; round < 3; round++) {
+            table.advance(Duration.ofMillis(100));
+            var lone = keepAlive(follower, session);
+            table.advance(Duration.ofMillis(2));
+            assertThat(lone).isDone();
+        }
+    }
+
+    /** A follower at which a keep-alive waits for others, since it has just had one. */
+    private Node busyFollower(SessionId session) {
+        var follower = table.others(table.president()).getFirst();
+        table.wait(keepAlive(follower, session));
+        return follower;
+    }
+
     @Test
     void manyShareAQuestionAndEachIsAnsweredSoon() {
         var session = table.openSession();
-        var follower = table.others(table.president()).getFirst();
+        var follower = busyFollower(session);
         table.lose(message -> {
             questions.addAndGet(message instanceof PeerMessage.AskPosition ? 1 : 0);
             return false;
@@ -47,7 +68,7 @@ class KeepAlivesTest {
     @Test
     void manyThatComeTogetherWaitForNoOthers() {
         var session = table.openSession();
-        var follower = table.others(table.president()).getFirst();
+        var follower = busyFollower(session);
 
         var together = Stream.generate(() -> keepAlive(follower, session)).limit(32).toList();
         table.advance(Duration.ofMillis(2));
@@ -65,7 +86,7 @@ class KeepAlivesTest {
     void aSessionWithAShortTimeToLiveDoesNotWaitForTheOthers() {
         var patient = table.openSession();
         var brief = table.openSession(Duration.ofSeconds(1));
-        var follower = table.others(table.president()).getFirst();
+        var follower = busyFollower(patient);
 
         var first = keepAlive(follower, patient);
         var second = keepAlive(follower, brief);
@@ -77,7 +98,7 @@ class KeepAlivesTest {
     @Test
     void aReadDoesNotWaitForThem() {
         var session = table.openSession();
-        var follower = table.others(table.president()).getFirst();
+        var follower = busyFollower(session);
 
         var renewal = keepAlive(follower, session);
         var read = follower.read(state -> state.session(session).isPresent(), WITHIN);

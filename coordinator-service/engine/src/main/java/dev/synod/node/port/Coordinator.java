@@ -42,7 +42,7 @@ public interface Coordinator {
     /** As {@link #read}, and also renews the session: its time to live starts again. */
     <T> CompletableFuture<Answer<T>> renew(SessionId session, Function<CoordinationState, T> query, Duration within);
 
-    /** As {@link #renew}, but some milliseconds later: the node asks for many sessions together. */
+    /** As {@link #renew}, but a busy node waits some milliseconds, and asks for many sessions together. */
     <T> CompletableFuture<Answer<T>> keepAlive(
             SessionId session, Function<CoordinationState, T> query, Duration within);
 

@@ -123,7 +123,8 @@ public final class ClientRequests {
         if (isAlone.getAsBoolean()) {
             renew(session, query, within, answer); // it asks nobody else. And where tests stop the time, no wait ends
         } else if (!isRefused(answer, SHARES_OF_RENEWALS)) {
-            long due = now + Math.min(LONGEST_GATHERING, expirations.timeToLive(session) / 100);
+            boolean isQuiet = now - keepAlivesDue >= LONGEST_GATHERING; // so no others are likely to come
+            long due = isQuiet ? now : now + Math.min(LONGEST_GATHERING, expirations.timeToLive(session) / 100);
             int gathered = reads.addKeepAlive(read(Optional.of(session), query, within, answer));
             if (gathered == MOST_GATHERED) {
                 reads.askForKeepAlives();
