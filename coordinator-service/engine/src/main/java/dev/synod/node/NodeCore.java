@@ -671,7 +671,7 @@ final class NodeCore implements ConsensusDriver.Listener {
 
     /** Any thread may call this. */
     Position applied() {
-        return new Position(consensus.delivery().last().number());
+        return state.position();
     }
 
     NodeCounters counters() {

@@ -109,7 +109,8 @@ public final class AppliedState {
         watches.positionReached(position());
     }
 
-    private Position position() {
+    /** The last applied position. */
+    public Position position() {
         return new Position(applied.get().number());
     }
 
