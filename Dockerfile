@@ -1,5 +1,5 @@
 # The image of a coordinator, voter or observer. `./synod image` builds it; by hand it is mvn package, then
-#   docker build --tag synod/coordinator:0.1.0 .
+#   docker build --tag synod/coordinator:0.3.0 .
 # Its layers follow from the jar alone, but for the caches of classes: they remember a run, and so come last.
 ARG JAVA=eclipse-temurin:25-jre
 

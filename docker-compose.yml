@@ -5,7 +5,7 @@
 # Nothing here is secured: who reaches a coordinator may do everything. So the ports are those of this machine alone.
 
 x-voter: &voter
-  image: synod/coordinator:${SYNOD_VERSION:-0.1.0}
+  image: synod/coordinator:${SYNOD_VERSION:-0.3.0}
   restart: on-failure
   stop_grace_period: 25s # the server takes at most 20 s to hand over, answer and close
   read_only: true
@@ -24,7 +24,7 @@ x-voter-environment: &voter-environment
   SYNOD_FOOTPRINT: small # three of them on a laptop; leave it out where more than 10,000 locks are held
 
 x-shop: &shop
-  image: synod/sample:${SYNOD_VERSION:-0.1.0}
+  image: synod/sample:${SYNOD_VERSION:-0.3.0}
   restart: on-failure
   read_only: true
   tmpfs: [/tmp]

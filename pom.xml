@@ -13,7 +13,7 @@
 
   <groupId>dev.synod</groupId>
   <artifactId>synod</artifactId>
-  <version>0.1.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Synod</name>
   <description>Coordination for Spring Boot teams: elections, fenced locks, sessions, causal events.</description>

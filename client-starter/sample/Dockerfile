@@ -1,5 +1,5 @@
 # The image of the sample. `./synod image` builds it; by hand it is mvn package, then
-#   docker build --tag synod/sample:0.1.0 client-starter/sample
+#   docker build --tag synod/sample:0.3.0 client-starter/sample
 ARG JAVA=eclipse-temurin:25-jre
 
 FROM $JAVA AS unpacked

@@ -12,7 +12,7 @@
 
   <groupId>dev.synod</groupId>
   <artifactId>synod-test-report</artifactId>
-  <version>0.1.0</version>
+  <version>0.3.0</version>
   <name>Synod test report</name>
   <description>Prints one line for each test class, the failed tests with the commands that repeat them, and the slowest
     classes of a build.</description>

@@ -11,8 +11,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -58,8 +58,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -83,8 +83,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -108,8 +108,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -128,8 +128,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     helm.sh/resource-policy: keep
@@ -153,8 +153,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -163,7 +163,7 @@ data:
     initContainers:
       - name: synod
         restartPolicy: Always
-        image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+        image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
         imagePullPolicy: IfNotPresent
         args: [server]
         env:
@@ -251,8 +251,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -279,8 +279,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     balancer: internal
@@ -304,8 +304,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -329,8 +329,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
     tier: system
   annotations:
@@ -365,7 +365,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: test
-      image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+      image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
@@ -412,8 +412,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -464,7 +464,7 @@ spec:
       terminationGracePeriodSeconds: 1
       initContainers:
         - name: settle
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -496,7 +496,7 @@ spec:
             - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
       containers:
         - name: settled
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -524,8 +524,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -575,7 +575,7 @@ spec:
               app.kubernetes.io/component: webhook
       containers:
         - name: webhook
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -632,8 +632,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -713,7 +713,7 @@ spec:
               app.kubernetes.io/component: voter
       initContainers:
         - name: restore
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -754,7 +754,7 @@ spec:
             - {name: backups, mountPath: /backups}
       containers:
         - name: synod
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -920,8 +920,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -970,7 +970,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: settle
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -1015,8 +1015,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -1065,7 +1065,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: check
-          image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+          image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -1109,8 +1109,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
   annotations:
     owner: platform
@@ -1161,7 +1161,7 @@ spec:
           restartPolicy: Never
           containers:
             - name: snapshot
-              image: synod/coordinator:0.1.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+              image: synod/coordinator:0.3.0@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
               imagePullPolicy: IfNotPresent
               securityContext:
                 allowPrivilegeEscalation: false
@@ -1204,8 +1204,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     team: platform
 webhooks:
   - name: sidecars.synod.dev

@@ -11,8 +11,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   podSelector:
     matchLabels:
@@ -61,8 +61,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: IfHealthyBudget
@@ -84,8 +84,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 automountServiceAccountToken: false
 ---
 # Source: synod/templates/record.yaml
@@ -100,8 +100,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/resource-policy: keep
 data:
@@ -123,8 +123,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -148,8 +148,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selector:
     app.kubernetes.io/name: synod
@@ -170,8 +170,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation
@@ -198,7 +198,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: test
-      image: synod/coordinator:0.1.0
+      image: synod/coordinator:0.3.0
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
@@ -245,8 +245,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   replicas: 1
   strategy:
@@ -287,7 +287,7 @@ spec:
       terminationGracePeriodSeconds: 1
       initContainers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -321,7 +321,7 @@ spec:
             - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
       containers:
         - name: settled
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -349,8 +349,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     synod.dev/size: 8Gi
 spec:
@@ -417,7 +417,7 @@ spec:
               app.kubernetes.io/component: voter
       containers:
         - name: synod
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -527,8 +527,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -567,7 +567,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -614,8 +614,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -654,7 +654,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: check
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -700,8 +700,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   secretName: synod-api-tls
   issuerRef: {name: company, kind: ClusterIssuer}
@@ -726,8 +726,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
     release: prometheus
 spec:
   selector:

@@ -12,8 +12,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: IfHealthyBudget
@@ -35,8 +35,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 automountServiceAccountToken: false
 ---
 # Source: synod/templates/service-peers.yaml
@@ -51,8 +51,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -76,8 +76,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selector:
     app.kubernetes.io/name: synod
@@ -98,8 +98,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation
@@ -122,7 +122,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: test
-      image: synod/coordinator:0.1.0
+      image: synod/coordinator:0.3.0
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
@@ -164,8 +164,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     synod.dev/size: 8Gi
 spec:
@@ -232,7 +232,7 @@ spec:
               app.kubernetes.io/component: voter
       containers:
         - name: synod
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

@@ -10,8 +10,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   podSelector:
     matchLabels:
@@ -38,8 +38,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: IfHealthyBudget
@@ -60,8 +60,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   maxUnavailable: 1
   selector:
@@ -82,8 +82,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 automountServiceAccountToken: false
 ---
 # Source: synod/templates/record.yaml
@@ -98,8 +98,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/resource-policy: keep
 data:
@@ -121,14 +121,14 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 data:
   shop.synod.yaml: |
     initContainers:
       - name: synod
         restartPolicy: Always
-        image: synod/coordinator:0.1.0
+        image: synod/coordinator:0.3.0
         imagePullPolicy: IfNotPresent
         args: [server]
         env:
@@ -208,7 +208,7 @@ data:
     initContainers:
       - name: synod
         restartPolicy: Always
-        image: synod/coordinator:0.1.0
+        image: synod/coordinator:0.3.0
         imagePullPolicy: IfNotPresent
         args: [server]
         env:
@@ -297,8 +297,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -322,8 +322,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selector:
     app.kubernetes.io/name: synod
@@ -343,8 +343,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selector:
     app.kubernetes.io/name: synod
@@ -365,8 +365,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation
@@ -393,7 +393,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: test
-      image: synod/coordinator:0.1.0
+      image: synod/coordinator:0.3.0
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
@@ -440,8 +440,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   replicas: 1
   strategy:
@@ -482,7 +482,7 @@ spec:
       terminationGracePeriodSeconds: 1
       initContainers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -514,7 +514,7 @@ spec:
             - {name: authority, mountPath: /etc/synod/authority, readOnly: true}
       containers:
         - name: settled
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -542,8 +542,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   replicas: 2
   strategy:
@@ -583,7 +583,7 @@ spec:
               app.kubernetes.io/component: webhook
       containers:
         - name: webhook
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -640,8 +640,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     synod.dev/size: 8Gi
 spec:
@@ -708,7 +708,7 @@ spec:
               app.kubernetes.io/component: voter
       containers:
         - name: synod
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -812,8 +812,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -852,7 +852,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -897,8 +897,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -937,7 +937,7 @@ spec:
             items: [{key: ca.crt, path: ca.crt}]
       containers:
         - name: check
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -981,8 +981,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   secretName: synod-api-tls
   issuerRef: {name: company, kind: ClusterIssuer}
@@ -1006,8 +1006,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   isCA: true
   commonName: synod-webhook-authority
@@ -1027,8 +1027,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   secretName: synod-webhook-tls
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
@@ -1050,8 +1050,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selfSigned: {}
 ---
@@ -1066,8 +1066,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   ca: {secretName: synod-webhook-authority}
 ---
@@ -1083,8 +1083,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 webhooks:
   - name: sidecars.synod.dev
     admissionReviewVersions: [v1]

@@ -12,8 +12,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: IfHealthyBudget
@@ -35,8 +35,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 automountServiceAccountToken: false
 ---
 # Source: synod/templates/record.yaml
@@ -51,8 +51,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/resource-policy: keep
 data:
@@ -74,8 +74,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -99,8 +99,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   selector:
     app.kubernetes.io/name: synod
@@ -121,8 +121,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation
@@ -145,7 +145,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: test
-      image: synod/coordinator:0.1.0
+      image: synod/coordinator:0.3.0
       imagePullPolicy: IfNotPresent
       securityContext:
         allowPrivilegeEscalation: false
@@ -188,8 +188,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
 spec:
   replicas: 1
   strategy:
@@ -226,7 +226,7 @@ spec:
       terminationGracePeriodSeconds: 1
       initContainers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -254,7 +254,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: settled
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -282,8 +282,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     synod.dev/size: 8Gi
 spec:
@@ -350,7 +350,7 @@ spec:
               app.kubernetes.io/component: voter
       containers:
         - name: synod
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -424,8 +424,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -460,7 +460,7 @@ spec:
           emptyDir: {medium: Memory, sizeLimit: 32Mi}
       containers:
         - name: settle
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -501,8 +501,8 @@ metadata:
     app.kubernetes.io/instance: synod
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: synod
-    app.kubernetes.io/version: 0.1.0
-    helm.sh/chart: synod-0.1.0
+    app.kubernetes.io/version: 0.3.0
+    helm.sh/chart: synod-0.3.0
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -537,7 +537,7 @@ spec:
           emptyDir: {medium: Memory, sizeLimit: 32Mi}
       containers:
         - name: check
-          image: synod/coordinator:0.1.0
+          image: synod/coordinator:0.3.0
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

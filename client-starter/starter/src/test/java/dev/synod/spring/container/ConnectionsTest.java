@@ -42,7 +42,7 @@ class ConnectionsTest {
 
     @Test
     void aContainerIsAClusterThatAnswersFromOutside() {
-        var container = new SynodContainer("synod/coordinator:0.1.0");
+        var container = new SynodContainer("synod/coordinator:0.3.0");
 
         assertThat(container.getCommandParts()).containsExactly("server");
         assertThat(container.getExposedPorts()).containsExactly(7171, 7173);
@@ -54,7 +54,7 @@ class ConnectionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "synod/coordinator:0.1.0, none",
+        "synod/coordinator:0.3.0, none",
         "registry.example/synod/coordinator, none",
         "example/ours:7, synod/coordinator"
     })
@@ -135,7 +135,7 @@ class ConnectionsTest {
     private static final class Running extends SynodContainer {
 
         Running() {
-            super("synod/coordinator:0.1.0");
+            super("synod/coordinator:0.3.0");
         }
 
         @Override

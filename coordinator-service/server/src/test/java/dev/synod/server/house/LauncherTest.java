@@ -107,9 +107,9 @@ class LauncherTest {
     @Test
     void asksAVerbForItsHelp() throws IOException, InterruptedException {
         var target = Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
-        Files.createFile(target.resolve("synod-server-0.1.0.jar"));
+        Files.createFile(target.resolve("synod-server-0.3.0.jar"));
 
-        assertThat(synod("help", "locks").said().strip()).endsWith("synod-server-0.1.0.jar locks --help");
+        assertThat(synod("help", "locks").said().strip()).endsWith("synod-server-0.3.0.jar locks --help");
         assertThat(synod("help", "members", "add").said().strip()).endsWith(".jar members add --help");
         assertThat(synod("help", "snapshot", "--").said().strip())
                 .as("after --, the verb would run, and take --help as the name of its file")
@@ -123,7 +123,7 @@ class LauncherTest {
         assertThat(synod(jdk, "completion", "bash").said())
                 .endsWith(" completion --launcher-verbs=simulate,image,install,build,version bash\n");
 
-        Files.createFile(Files.createDirectories(checkout.resolve("server")).resolve("synod-server-0.1.0.jar"));
+        Files.createFile(Files.createDirectories(checkout.resolve("server")).resolve("synod-server-0.3.0.jar"));
         Files.writeString(checkout.resolve("server/options"), "-jar \"" + checkout.resolve("server/synod.jar") + "\"");
         assertThat(synod(jdk, "completion", "bash").said()).as("a release").endsWith("-verbs=version bash\n");
     }
@@ -132,17 +132,17 @@ class LauncherTest {
     void buildsFirstWhereNothingIsBuiltAndThenPassesTheVerbOn() throws IOException, InterruptedException {
         tool("mvn", """
                 #!/bin/sh
-                echo '[INFO] Building Synod server 0.1.0                 [4/4]'
+                echo '[INFO] Building Synod server 0.3.0                 [4/4]'
                 mkdir -p coordinator-service/server/target
-                touch coordinator-service/server/target/synod-server-0.1.0.jar
+                touch coordinator-service/server/target/synod-server-0.3.0.jar
                 """);
 
         var status = synod("status", "--url", "x");
 
         assertThat(status.code()).as(status.said()).isZero();
         assertThat(status.said().lines())
-                .contains("synod:   Synod server 0.1.0 [4/4]")
-                .anyMatch(line -> line.startsWith("java ") && line.endsWith("synod-server-0.1.0.jar status --url x"));
+                .contains("synod:   Synod server 0.3.0 [4/4]")
+                .anyMatch(line -> line.startsWith("java ") && line.endsWith("synod-server-0.3.0.jar status --url x"));
         assertThat(synod("status").said()).doesNotContain("building");
     }
 
@@ -152,13 +152,13 @@ class LauncherTest {
                 #!/bin/sh
                 echo "[INFO] Building Synod sample $*"
                 mkdir -p coordinator-service/server/target client-starter/sample/target
-                touch coordinator-service/server/target/synod-server-0.1.0.jar
-                touch client-starter/sample/target/synod-sample-0.1.0.jar
+                touch coordinator-service/server/target/synod-server-0.3.0.jar
+                touch client-starter/sample/target/synod-sample-0.3.0.jar
                 """);
 
         var demo = synod("demo", "--once");
 
-        var sample = checkout.resolve("client-starter/sample/target/synod-sample-0.1.0.jar");
+        var sample = checkout.resolve("client-starter/sample/target/synod-sample-0.3.0.jar");
         assertThat(demo.code()).as(demo.said()).isZero();
         assertThat(demo.said()).contains("coordinator-service/server,client-starter/sample");
         assertThat(demo.said().lines())
@@ -167,9 +167,9 @@ class LauncherTest {
         assertThat(synod("demo").said()).doesNotContain("building");
         assertThat(synod("status").said()).doesNotContain("synod-sample");
 
-        var extracted = Files.createDirectories(sample.resolveSibling("synod-sample-0.1.0"));
-        Files.createFile(extracted.resolve("synod-sample-0.1.0.jar"));
-        assertThat(synod("demo").said()).contains("/synod-sample-0.1.0/synod-sample-0.1.0.jar");
+        var extracted = Files.createDirectories(sample.resolveSibling("synod-sample-0.3.0"));
+        Files.createFile(extracted.resolve("synod-sample-0.3.0.jar"));
+        assertThat(synod("demo").said()).contains("/synod-sample-0.3.0/synod-sample-0.3.0.jar");
     }
 
     /** Maven ends with a reset of colours and no end of line. */
@@ -188,7 +188,7 @@ class LauncherTest {
     void passesOverAJavaThatIsTooOld() throws IOException, InterruptedException {
         tool("old", JAVA.formatted("21").replace("java $*", "too old"));
         Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
-        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.1.0.jar"));
+        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.3.0.jar"));
 
         var run = synod(Map.of("SYNOD_JAVA", tools.resolve("old").toString()), "status");
 
@@ -199,13 +199,13 @@ class LauncherTest {
     @Test
     void startsFromTheApplicationThatTheBuildPreparedUntilTheJarIsNewer() throws IOException, InterruptedException {
         var target = Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
-        Files.createFile(target.resolve("synod-server-0.1.0.jar"));
+        Files.createFile(target.resolve("synod-server-0.3.0.jar"));
         tool("java", """
                 #!/bin/sh
                 for last; do :; done
                 case "$*" in
                   *-version*) echo '    java.specification.version = 25' >&2 ;;
-                  *" extract "*) touch "$last/synod-server-0.1.0.jar" ;;
+                  *" extract "*) touch "$last/synod-server-0.3.0.jar" ;;
                   *-XX:AOTCacheOutput=*) for each; do case $each in -XX:AOT*) echo "$*" >"${each#*=}" ;; esac; done ;;
                   *) echo "java $*" ;;
                 esac
@@ -213,7 +213,7 @@ class LauncherTest {
 
         assertThat(synod("prepare").code()).isZero();
         var application = target.resolve("application");
-        var jar = application.resolve("synod-server-0.1.0.jar");
+        var jar = application.resolve("synod-server-0.3.0.jar");
         assertThat(application.resolve("options")).content().contains("-XX:AOTCache=" + application, "\"" + jar + "\"");
         assertThat(target).isDirectoryNotContaining("glob:**application.*");
         assertThat(application.resolve("voter.aot"))
@@ -230,7 +230,7 @@ class LauncherTest {
         assertThat(synod("server").said()).endsWith("@" + application.resolve("options") + " server\n");
         assertThat(synod("status").said()).endsWith("@" + application.resolve("verbs") + " status\n");
 
-        var built = Files.createFile(target.resolve("synod-server-0.1.0.jar.original"));
+        var built = Files.createFile(target.resolve("synod-server-0.3.0.jar.original"));
         Files.setLastModifiedTime(built, FileTime.from(Instant.now().plusSeconds(60)));
         assertThat(synod("status").said()).endsWith("-jar " + target.resolve(jar.getFileName()) + " status\n");
     }
@@ -262,7 +262,7 @@ class LauncherTest {
         tool("jdk/bin/java", """
                 #!/bin/sh
                 for last; do :; done
-                case "$*" in *" extract "*) touch "$last/synod-server-0.1.0.jar" ;; *" rehearse "*) %s ;; esac
+                case "$*" in *" extract "*) touch "$last/synod-server-0.3.0.jar" ;; *" rehearse "*) %s ;; esac
                 """.formatted(command));
         return synod(jdk, "prepare");
     }
@@ -272,7 +272,7 @@ class LauncherTest {
     void aReleaseServesAtOnceAndIsPreparedForOnePlaceIfAsked() throws IOException, InterruptedException {
         Files.delete(checkout.resolve("pom.xml"));
         var server = Files.createDirectories(checkout.resolve("server"));
-        var jar = Files.createFile(server.resolve("synod-server-0.1.0.jar"));
+        var jar = Files.createFile(server.resolve("synod-server-0.3.0.jar"));
         tool("java", """
                 #!/bin/sh
                 case "$*" in
@@ -300,9 +300,9 @@ class LauncherTest {
     void aReleaseSaysWhatItLacks() throws IOException, InterruptedException {
         Files.delete(checkout.resolve("pom.xml"));
         Files.createDirectories(checkout.resolve("server"));
-        Files.createFile(checkout.resolve("server/synod-server-0.1.0.jar"));
+        Files.createFile(checkout.resolve("server/synod-server-0.3.0.jar"));
 
-        assertThat(synod("version").said()).isEqualTo("synod 0.1.0\n");
+        assertThat(synod("version").said()).isEqualTo("synod 0.3.0\n");
         assertThat(synod("--help").said()).contains("./synod server").doesNotContain("./synod image");
         assertThat(synod("image").code()).isEqualTo(64);
     }
@@ -310,7 +310,7 @@ class LauncherTest {
     @Test
     void endsAProcessWithoutMemoryAndChoosesTheCollector() throws IOException, InterruptedException {
         Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
-        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.1.0.jar"));
+        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.3.0.jar"));
 
         for (var verb : List.of("server", "demo", "status")) {
             assertThat(synod(verb).said()).contains("-XX:+ExitOnOutOfMemoryError");
@@ -391,7 +391,7 @@ class LauncherTest {
 
     private Path preparedOptions() throws IOException {
         var application = Files.createDirectories(checkout.resolve("coordinator-service/server/target/application"));
-        var options = "-jar \"" + application + "/synod-server-0.1.0.jar\"";
+        var options = "-jar \"" + application + "/synod-server-0.3.0.jar\"";
         return Files.writeString(application.resolve("options"), options);
     }
 
@@ -468,7 +468,7 @@ class LauncherTest {
     /** In a checkout whose server is built. */
     private String jdkThatOnlyPrintsItsArguments() throws IOException {
         Files.createDirectories(checkout.resolve("coordinator-service/server/target"));
-        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.1.0.jar"));
+        Files.createFile(checkout.resolve("coordinator-service/server/target/synod-server-0.3.0.jar"));
         Files.createDirectories(tools.resolve("jdk/bin"));
         Files.writeString(tools.resolve("jdk/release"), "IMPLEMENTOR=\"A\"\nJAVA_VERSION=\"25.0.3\"\n");
         tool("jdk/bin/java", "#!/bin/sh\necho \"started $*\"\n");
