@@ -8,11 +8,14 @@ public enum Rules {
     /** The rules of release 0.1.0. */
     LEVEL_11,
 
-    /** The rules of feature level 12. */
-    LEVEL_12;
+    /** The rules of release 0.2.0. */
+    LEVEL_12,
+
+    /** The rules of release 0.3.0. */
+    LEVEL_13;
 
     /** The rules of the highest feature level. */
-    public static final Rules NEWEST = LEVEL_12;
+    public static final Rules NEWEST = LEVEL_13;
 
     /** Returns whether these rules are {@code other}, or later ones. */
     public boolean includes(Rules other) {

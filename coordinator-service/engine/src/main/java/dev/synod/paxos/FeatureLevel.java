@@ -13,11 +13,14 @@ public final class FeatureLevel {
     /** The lowest level at which a cluster can run: that of release 0.1.0. No release had a lower one. */
     public static final int OLDEST = 11;
 
-    /** The level after that of release 0.1.0. */
+    /** The level of release 0.2.0, and the lowest of a log in a database. */
     public static final int LEVEL_12 = 12;
 
+    /** The level of release 0.3.0. */
+    public static final int LEVEL_13 = 13;
+
     /** The highest level that this release supports. */
-    public static final int NEWEST = LEVEL_12;
+    public static final int NEWEST = LEVEL_13;
 
     private FeatureLevel() {}
 

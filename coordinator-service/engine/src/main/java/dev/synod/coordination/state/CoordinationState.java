@@ -101,11 +101,13 @@ public final class CoordinationState {
         views = new SessionViews(locks);
         remnants = new Remnants(sessions.meter(), locks, elections, runs, publishing);
         named = new NamedSessions(sessions, locks, elections, runs);
-        sections = Stream.of(
+        var ofLevel12 = Stream.of(
                         List.of(names, sessions.beginning(), locks.timed()), publishing.sections(), runs.sections())
                 .<StateSection>flatMap(List::stream)
                 .toList();
-        codec = new TablesCodec(sessions, locks, elections, runs, publishing, sections);
+        List<StateSection> ofLevel13 = List.of();
+        sections = Stream.concat(ofLevel12.stream(), ofLevel13.stream()).toList();
+        codec = new TablesCodec(sessions, locks, elections, runs, publishing, ofLevel12, ofLevel13);
     }
 
     /** Applies a command by the newest rules. */

@@ -3,7 +3,7 @@ package dev.synod.coordination.state;
 import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 
-/** A part of the state that only feature level 12 fills. While all are empty, none is written. */
+/** A part of the state that only a feature level from 12 on fills. While all of a level are empty, none is written. */
 interface StateSection {
 
     boolean isEmpty();

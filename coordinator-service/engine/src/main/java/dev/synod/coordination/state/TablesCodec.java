@@ -6,14 +6,20 @@ import dev.synod.coordination.event.Creators;
 import java.time.Instant;
 import java.util.List;
 
-/** Writes and reads the tables of a state, in the order in which they need each other. */
+/**
+ * Writes and reads the tables of a state, in the order in which they need each other.
+ *
+ * @param sections those of feature level 12
+ * @param ofLevel13 they stay empty below that level, so that release 0.2.0 can read the state
+ */
 record TablesCodec(
         SessionTable sessions,
         LockTable locks,
         ElectionTable elections,
         RunTable runs,
         EventPublisher publishing,
-        List<StateSection> sections) {
+        List<StateSection> sections,
+        List<StateSection> ofLevel13) {
 
     /** The version of a state that has had no command. The bytes after it are those of {@link #PLAIN}. */
     static final int BEFORE_COMMANDS = 1;
@@ -30,8 +36,14 @@ record TablesCodec(
     /** The version of a state that has each {@link StateSection} after all that. It may be without creators. */
     private static final int WITH_SECTIONS = 5;
 
+    /** The version of a state that ends with the sections of level 13. Those of level 12 may be empty. */
+    private static final int WITH_LEVEL_13 = 6;
+
     /** Returns the lowest version that can hold these tables, so that earlier releases write the same bytes. */
     int version(boolean hasHadCommand) {
+        if (isAnyFilled(ofLevel13)) {
+            return WITH_LEVEL_13;
+        }
         if (hasSections()) {
             return WITH_SECTIONS;
         }
@@ -45,7 +57,11 @@ record TablesCodec(
     }
 
     private boolean hasSections() {
-        return !sections.stream().allMatch(StateSection::isEmpty);
+        return isAnyFilled(sections) || isAnyFilled(ofLevel13);
+    }
+
+    private static boolean isAnyFilled(List<StateSection> some) {
+        return !some.stream().allMatch(StateSection::isEmpty);
     }
 
     private boolean hasCreators() {
@@ -59,8 +75,8 @@ record TablesCodec(
      */
     static int readVersion(Reader in) {
         int version = in.tag();
-        if (version < BEFORE_COMMANDS || version > WITH_SECTIONS) {
-            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_SECTIONS);
+        if (version < BEFORE_COMMANDS || version > WITH_LEVEL_13) {
+            throw new IllegalArgumentException("a state of version " + version + "; known are 1 to " + WITH_LEVEL_13);
         }
         return version;
     }
@@ -83,6 +99,9 @@ record TablesCodec(
         if (hasSections()) {
             sections.forEach(section -> section.write(out));
         }
+        if (isAnyFilled(ofLevel13)) {
+            ofLevel13.forEach(section -> section.write(out));
+        }
     }
 
     /** Reads into empty tables. Returns the wall-clock time that was written with them. */
@@ -104,13 +123,22 @@ record TablesCodec(
         if (hasContexts) {
             locks.contexts().read(locks.all(), in);
         }
-        if (version == WITH_SECTIONS) {
-            sections.forEach(section -> section.read(in));
-            if (!hasSections()) {
-                throw Reader.malformed("nothing of feature level 12 in a state of version " + version);
-            }
+        if (version >= WITH_SECTIONS) {
+            readSections(in, version);
         }
         return wall;
+    }
+
+    private void readSections(Reader in, int version) {
+        sections.forEach(section -> section.read(in));
+        if (version == WITH_LEVEL_13) {
+            ofLevel13.forEach(section -> section.read(in));
+            if (!isAnyFilled(ofLevel13)) {
+                throw Reader.malformed("nothing of feature level 13 in a state of version " + version);
+            }
+        } else if (!hasSections()) {
+            throw Reader.malformed("nothing of feature level 12 in a state of version " + version);
+        }
     }
 
     private void readCreators(Reader in, int version) {

@@ -74,7 +74,10 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
     }
 
     public Rules rules() {
-        return level >= FeatureLevel.LEVEL_12 ? Rules.LEVEL_12 : Rules.LEVEL_11;
+        if (level >= FeatureLevel.LEVEL_13) {
+            return Rules.LEVEL_13;
+        }
+        return level == FeatureLevel.LEVEL_12 ? Rules.LEVEL_12 : Rules.LEVEL_11;
     }
 
     public Decree.Payload encode() {

@@ -24,11 +24,11 @@ class RefusedStateTest {
 
     @Test
     void anotherVersionIsRefusedByASentenceThatNamesBoth() {
-        byte[] bytes = new Spelling().with("version", "06").bytes();
+        byte[] bytes = new Spelling().with("version", "07").bytes();
 
         assertThatThrownBy(() -> CoordinationState.read(ByteBuffer.wrap(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a state of version 6; known are 1 to 5");
+                .hasMessage("a state of version 7; known are 1 to 6");
     }
 
     static Stream<Arguments> parts() {

@@ -224,9 +224,9 @@ class UpgradeTest {
     void eachLevelKeepsItsRules() {
         var id = new RequestId(new NodeId(2), 7, 1);
 
-        assertThat(List.of(1, 10, 11, 12))
+        assertThat(List.of(1, 10, 11, 12, 13))
                 .map(level -> new CommandEnvelope(level, id, Instant.EPOCH, HARMLESS).rules())
-                .containsExactly(Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_12);
+                .containsExactly(Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_11, Rules.LEVEL_12, Rules.LEVEL_13);
     }
 
     @Test
