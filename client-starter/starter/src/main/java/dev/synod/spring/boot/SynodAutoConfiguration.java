@@ -19,6 +19,7 @@ import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.job.JobRunner;
 import dev.synod.spring.jpa.EntityManagers;
 import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.transaction.CommitGuard;
 import dev.synod.spring.transaction.EarlierReads;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -185,6 +186,13 @@ public final class SynodAutoConfiguration {
         @ConditionalOnClass(name = "org.springframework.transaction.support.AbstractPlatformTransactionManager")
         static SmartInitializingSingleton synodSynchronizationCheck(ConfigurableListableBeanFactory beans) {
             return new SynchronizationCheck(beans);
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        @ConditionalOnClass(name = "org.springframework.transaction.ConfigurableTransactionManager")
+        static SmartInitializingSingleton synodCommitGuard(ConfigurableListableBeanFactory beans) {
+            return CommitGuard.Listener.forManagersIn(beans);
         }
 
         @Bean
