@@ -7,19 +7,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The threads that send a client's requests: daemons, one for each concurrent request. */
 public final class DaemonExecutor implements Executor, AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private final AtomicInteger number = new AtomicInteger();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        var thread = new Thread(task, "synod-client-" + number.incrementAndGet());
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.numbered("synod-client"));
     private final Executor patient;
 
     public DaemonExecutor(Timers timers) {
@@ -28,11 +22,8 @@ public final class DaemonExecutor implements Executor, AutoCloseable {
 
     /** Daemons that end when they have been idle for a second, so that nobody has to close them. */
     public static Executor onDemand(String name) {
-        return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-            var thread = new Thread(null, task, name, 0, false);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), Daemons.named(name));
     }
 
     /** Runs a task later if no thread can be created now: without its next keep-alive, the session would end. */

@@ -1,5 +1,6 @@
 package dev.synod.api.http;
 
+import dev.synod.client.Daemons;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -35,12 +36,8 @@ final class Watchdog {
     }
 
     private static ScheduledThreadPoolExecutor timer() {
-        var timer = new ScheduledThreadPoolExecutor(1, task -> {
-            var thread = new Thread(null, task, "synod-timeouts", 0, false);
-            thread.setContextClassLoader(null); // it may outlive the application that needed it first
-            thread.setDaemon(true);
-            return thread;
-        });
+        // Without a class loader, since the thread may outlive the application that needed it first.
+        var timer = new ScheduledThreadPoolExecutor(1, Daemons.named("synod-timeouts", null));
         timer.setKeepAliveTime(10, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         return timer;

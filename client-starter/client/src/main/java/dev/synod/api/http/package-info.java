@@ -2,7 +2,7 @@
  * HTTP for clients of Synod: the starter and the command line.
  *
  * <p>Door: {@link dev.synod.api.http.HttpConnection}, {@link dev.synod.api.http.PathNames}.
- * Imports: {@code api.host}, Apache HttpCore.
+ * Imports: {@code api.host}, {@code client}, Apache HttpCore.
  *
  * <p>Read first: {@link dev.synod.api.http.HttpConnection}.
  */

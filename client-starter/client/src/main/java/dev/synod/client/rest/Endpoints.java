@@ -5,6 +5,7 @@ import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Backoff;
 import dev.synod.client.CausalContextHolder;
+import dev.synod.client.Daemons;
 import dev.synod.client.SynodException;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.retry.Retry;
@@ -166,9 +167,7 @@ final class Endpoints {
         var usual = endpoints.get(preferred);
         for (var endpoint : endpoints) {
             if (!endpoint.equals(usual) && endpoint.hasWaits()) {
-                var thread = new Thread(() -> probe(endpoint, request), "synod-probe");
-                thread.setDaemon(true);
-                thread.start();
+                Daemons.start("synod-probe", () -> probe(endpoint, request));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Daemons;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -259,9 +260,7 @@ public final class CallEnd {
             await(future, over);
         } else {
             // A plain future calls nobody back.
-            var waiting = new Thread(() -> await(future, over), "synod-awaits-future");
-            waiting.setDaemon(true);
-            waiting.start();
+            Daemons.start("synod-awaits-future", () -> await(future, over));
         }
         return result;
     }

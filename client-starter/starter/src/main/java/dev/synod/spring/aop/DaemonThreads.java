@@ -1,5 +1,6 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,10 +14,7 @@ public final class DaemonThreads {
 
     public void run(String name, Runnable task) {
         try {
-            var thread = new Thread(task, name);
-            thread.setDaemon(true);
-            thread.start();
-            started.add(thread);
+            started.add(Daemons.start(name, task));
         } catch (OutOfMemoryError noThread) { // the JVM's error if the system's limit is reached
             try {
                 task.run();

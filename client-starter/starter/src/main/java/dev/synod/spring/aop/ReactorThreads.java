@@ -1,8 +1,9 @@
 package dev.synod.spring.aop;
 
+import dev.synod.client.Daemons;
+import java.util.concurrent.ThreadFactory;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.core.task.support.ExecutorServiceAdapter;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
@@ -36,6 +37,7 @@ public final class ReactorThreads {
         return Runtime.version().feature() >= WITHOUT_PINNING ? virtualThreads(name) : platformThreads(name, MOST);
     }
 
+    /** Each has one task, so it takes what it inherits to no other subscription. */
     private static Scheduler virtualThreads(String name) {
         var threads = new VirtualThreadTaskExecutor(name + "-");
         return Schedulers.fromExecutorService(new ExecutorServiceAdapter(threads), name);
@@ -43,8 +45,8 @@ public final class ReactorThreads {
 
     /** Uses Reactor's default factory, since a test with virtual time replaces the current one. */
     private static Scheduler platformThreads(String name, int most) {
-        var threads = new CustomizableThreadFactory(name + "-");
-        threads.setDaemon(true);
+        // These pools outlive an application that DevTools restarts, so they must not keep its class loader.
+        ThreadFactory threads = task -> Daemons.named(name).newThread(task);
         var scheduler = new Schedulers.Factory() {}.newBoundedElastic(
                 most, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, threads, IDLE_SECONDS);
         scheduler.init();

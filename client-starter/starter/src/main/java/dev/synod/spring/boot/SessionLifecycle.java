@@ -1,6 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
+import dev.synod.client.DaemonExecutor;
 import dev.synod.client.SessionKeeper;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.Polling;
@@ -14,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -84,7 +84,7 @@ final class SessionLifecycle extends PhasedLifecycle implements DisposableBean {
             pools = List.copyOf(context.getBeansOfType(ExecutorConfigurationSupport.class, false, false).values());
             drainedAt = System.nanoTime();
             var later = CompletableFuture.delayedExecutor(
-                    patience.toMillis(), TimeUnit.MILLISECONDS, new SimpleAsyncTaskExecutor("synod-close-"));
+                    patience.toMillis(), TimeUnit.MILLISECONDS, DaemonExecutor.onDemand("synod-close"));
             lateClose = CompletableFuture.runAsync(this::closeAfterWork, later);
         } else {
             closeAfterWork();

@@ -3,12 +3,15 @@ package dev.synod.spring.boot;
 import static dev.synod.spring.boot.AnnotationsTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.client.Daemons;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.leader.ElectionRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -72,23 +75,27 @@ class LostLeadTest {
         });
     }
 
-    /** Each new thread inherits the value, and so fails with the JVM's error for the system's limit of threads. */
-    @SuppressWarnings("ThreadLocalUsage")
+    /** The factory of threads asks its caller for a class loader, and gets the JVM's error for the system's limit. */
     private static void withoutThreads(Runnable action) {
-        var limit = new InheritableThreadLocal<Boolean>() {
+        var refused = new AtomicInteger();
+        var done = new FutureTask<>(action, true);
+        new Thread(done) {
             @Override
-            protected Boolean childValue(Boolean parent) {
-                throw new OutOfMemoryError("unable to create native thread");
+            public ClassLoader getContextClassLoader() {
+                if (StackWalker.getInstance().walk(calls -> calls.anyMatch(LostLeadTest::isOfTheFactory))) {
+                    refused.incrementAndGet();
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+                return super.getContextClassLoader();
             }
-        };
-        limit.set(true);
-        try {
-            action.run();
-        } catch (OutOfMemoryError noThread) { // JUnit would end the whole run
-            throw new AssertionError("failed without a thread", noThread);
-        } finally {
-            limit.remove();
-        }
+        }.start();
+
+        assertThat(done).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(refused).hasPositiveValue();
+    }
+
+    private static boolean isOfTheFactory(StackWalker.StackFrame call) {
+        return call.getClassName().equals(Daemons.class.getName());
     }
 
     private void asLeader(BiConsumer<Reports, ElectionRegistry> test) {

@@ -23,6 +23,8 @@ final class SourceRules {
     private static final Pattern READS_LOG =
             Pattern.compile("new Captured" + "Log\\(|OutputCapture" + "Extension\\.class");
     private static final Pattern SHARED = Pattern.compile("\\bsynchro" + "nized\\b|\\bvola" + "tile\\b");
+    private static final Pattern CREATES_THREAD = Pattern.compile("new Thread\\(|Thread::new|Thread\\.(of|startVirtual)"
+            + "|new (SimpleAsyncTask|ThreadPoolTask|CustomizableThreadFactory)|Executors\\.new\\w+\\(\\d*\\)");
 
     private SourceRules() {}
 
@@ -36,6 +38,7 @@ final class SourceRules {
         rules.put("a test waits for a condition, it does not sleep", SourceRules::sleeps);
         rules.put("a test that reads its JVM's log runs alone, or locks it", SourceRules::readsLog);
         rules.put("a pure room has one thread, and says nothing about others", SourceRules::shared);
+        rules.put("the client and the starter get their threads from Daemons", SourceRules::createsThread);
         rules.put("one word per idea", Words::misused);
         rules.put("a package introduces itself in four lines", PackageForm::missing);
         return rules;
@@ -62,6 +65,13 @@ final class SourceRules {
 
     private static List<Finding> shared(Source source) {
         return source.isPure() ? lines(source, line -> SHARED.matcher(line).find(), "speaks of threads") : List.of();
+    }
+
+    private static List<Finding> createsThread(Source source) {
+        var isGuest = !source.isTest() && source.isIn("dev.synod.client", "dev.synod.api.http", "dev.synod.spring");
+        return isGuest && !source.path().endsWith("/Daemons.java")
+                ? lines(source, line -> CREATES_THREAD.matcher(line).find(), "creates a thread")
+                : List.of();
     }
 
     private static List<Finding> lines(Source source, Predicate<String> isWrong, String what) {

@@ -89,6 +89,16 @@ class SourceRulesBiteTest {
                 .containsExactly("3: left for later", "4: left for later");
     }
 
+    @ParameterizedTest
+    @CsvSource({"new Thread(this)", "Executors.newCachedThreadPool()", "new SimpleAsyncTaskExecutor()"})
+    void aThreadOfTheStarterThatIsNoneOfDaemonsIsReported(String creation) throws IOException {
+        var code = inType("Object go() { return " + creation + "; }");
+
+        assertThat(findings("dev/synod/spring/A.java", code.replace(".node", ".spring")))
+                .containsExactly("3: creates a thread");
+        assertThat(findings("dev/synod/node/A.java", code)).isEmpty();
+    }
+
     @Test
     void aTestThatSleepsIsReported() throws IOException {
         var text = inType("void go() throws Exception { Thread.sle" + "ep(1); }");
