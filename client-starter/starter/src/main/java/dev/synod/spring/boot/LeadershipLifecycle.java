@@ -6,15 +6,13 @@ import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.leader.ElectionRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.ApplicationListener;
 
 /**
  * Makes this process a candidate when the application is ready, or earlier if it calls a leader's method, and withdraws
  * it on shutdown. The shutdown first waits for running calls of leader-only methods. It comes before the web server
  * waits for its requests, so another process can lead early.
  */
-final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationListener<ApplicationReadyEvent> {
+final class LeadershipLifecycle extends ReadyLifecycle {
 
     /**
      * The web server's graceful shutdown begins 1024 below the default phase. Spring's schedulers wait for their tasks
@@ -28,7 +26,6 @@ final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationLi
     private final DueRunWatcher dueRuns;
     private final Timers timers;
     private final SynodProperties settings;
-    private volatile boolean isReady;
 
     LeadershipLifecycle(
             ElectionRegistry registry, DueRunWatcher dueRuns, Timers timers, SynodProperties settings) {
@@ -40,29 +37,18 @@ final class LeadershipLifecycle extends PhasedLifecycle implements ApplicationLi
     }
 
     @Override
-    public void onApplicationEvent(ApplicationReadyEvent ready) {
-        isReady = true;
-        if (isRunning()) {
-            stand();
-        }
-    }
-
-    /** At the first start, the ready event follows. After a restart of the context there is none. */
-    @Override
-    protected void begin() {
+    protected void prepare() {
         registry.start(timers, settings.leaderWait());
-        if (isReady) {
-            stand();
-        }
     }
 
-    private void stand() {
+    @Override
+    protected void join() {
         registry.begin();
         dueRuns.start();
     }
 
     @Override
-    protected void end() {
+    protected void leave() {
         dueRuns.stop();
         var late = registry.end(settings.drainTimeout());
         if (!late.isEmpty()) {

@@ -9,21 +9,17 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Lets this process take keys when the application is ready, and hands them on at a shutdown. The hand-over begins
  * before that of the leads and goes on beside it. Only the session waits for its end.
  */
-final class PartitionLifecycle extends PhasedLifecycle
-        implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>, ElectionUser, SessionWork {
+final class PartitionLifecycle extends ReadyLifecycle implements SmartInitializingSingleton, ElectionUser, SessionWork {
 
     private final PartitionRegistry registry;
     private final SynodProperties settings;
     private final ConfigurableApplicationContext context;
-    private volatile boolean isReady;
 
     PartitionLifecycle(PartitionRegistry registry, SynodProperties settings, ConfigurableApplicationContext context) {
         super(LeadershipLifecycle.PHASE + 1);
@@ -43,16 +39,7 @@ final class PartitionLifecycle extends PhasedLifecycle
     }
 
     @Override
-    public void onApplicationEvent(ApplicationReadyEvent ready) {
-        isReady = true;
-        if (isRunning()) {
-            registry.join();
-        }
-    }
-
-    /** At the first start, the ready event follows. After a restart of the context there is none. */
-    @Override
-    protected void begin() {
+    protected void prepare() {
         registry.start(new PartitionRegistry.Ports(
                 context.getBeanProvider(Partitions.class)::getObject,
                 context,
@@ -60,13 +47,15 @@ final class PartitionLifecycle extends PhasedLifecycle
                 context.getBean(ClientExecutors.class).executor(),
                 settings.naming(context.getEnvironment()).prefix(),
                 settings.leaderWait()));
-        if (isReady) {
-            registry.join();
-        }
     }
 
     @Override
-    protected void end() {
+    protected void join() {
+        registry.join();
+    }
+
+    @Override
+    protected void leave() {
         registry.leave();
     }
 
