@@ -277,8 +277,7 @@ public final class NodeClient {
                     ProblemType.NOT_SERVING, "This instance answers no requests: " + reason + ". Others may answer.");
             case Answer.NotUpgraded<T> early -> failed(
                     ProblemType.NOT_UPGRADED,
-                    "The cluster's feature level is too low for this request. When all nodes run the new release, an"
-                            + " operator finishes the upgrade with synod upgrade --finish.");
+                    "The cluster's feature level is too low for this request. " + coordinator.levelRemedy());
             case Answer.NotCaughtUp<T> behind -> failed(
                     ProblemType.NOT_CAUGHT_UP,
                     "This instance did not reach the position in Synod-After in time. Try again, or another one.");

@@ -4,7 +4,6 @@ import dev.synod.api.clock.FirstPositions;
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
-import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.request.Expirations;
 import dev.synod.paxos.FeatureLevel;
@@ -55,6 +54,8 @@ final class LogReader implements LogState.Listener {
     private final LogExpiry expiry = new LogExpiry();
     private final ReplicaRequests requests = new ReplicaRequests(this::whyLate);
     private final ReadPace pace;
+    private final LogUpgrade upgrade;
+    private final LogRecovery recovery;
 
     private Condition condition = Condition.LOADING;
     private String obstacle = "this instance still loads the state from the database";
@@ -83,7 +84,6 @@ final class LogReader implements LogState.Listener {
     /** Whether a row's writer has computed other outcomes. Nothing is answered until the replicas agree again. */
     private boolean differs;
 
-    private Position lost = Position.ZERO;
     private boolean isSealWanted;
     private long now;
     private volatile FirstPositions firstPositions = FirstPositions.ONE;
@@ -92,6 +92,8 @@ final class LogReader implements LogState.Listener {
         this.settings = settings;
         this.ports = ports;
         pace = new ReadPace(ports.clock().nanos());
+        upgrade = new LogUpgrade(settings.level(), log);
+        recovery = new LogRecovery(settings.restored(), log);
     }
 
     LogState log() {
@@ -108,6 +110,10 @@ final class LogReader implements LogState.Listener {
 
     ReadPace pace() {
         return pace;
+    }
+
+    LogUpgrade upgrade() {
+        return upgrade;
     }
 
     /** Any thread may call this. */
@@ -156,7 +162,7 @@ final class LogReader implements LogState.Listener {
         }
         var entries = isCurrent ? entries(time) : List.<RowEntry>of();
         if (!entries.isEmpty()) {
-            long mark = ports.random().below(Long.MAX_VALUE);
+            long mark = LogUpgrade.mark(ports.random().below(Long.MAX_VALUE));
             var row = new NewRow(mark, log.last(), log.digest(), RowEntry.encode(entries));
             sent = OptionalLong.of(mark);
             return Optional.of(reading(store -> store.append(row, PAGE)));
@@ -171,8 +177,8 @@ final class LogReader implements LogState.Listener {
 
     private List<RowEntry> entries(long time) {
         var repair = repair();
-        if (repair.isPresent()) {
-            return List.of(repair.get());
+        if (!repair.isEmpty()) {
+            return repair;
         }
         var entries = new ArrayList<RowEntry>();
         requests.send(log.level(), entries);
@@ -183,20 +189,14 @@ final class LogReader implements LogState.Listener {
         return entries;
     }
 
-    private boolean needsRepair() {
-        return log.isFrozen() || differs || log.level() < settings.level() || !log.hasBegunAfter(lost);
-    }
-
     /** What the log needs before any request is served. */
-    private Optional<RowEntry> repair() {
+    private List<RowEntry> repair() {
         if (log.isFrozen()) {
-            return Optional.of(new RowEntry.Adopt(log.contents()));
+            return List.of(new RowEntry.Adopt(log.contents()));
         } else if (differs) {
-            return Optional.of(new RowEntry.Freeze());
-        } else if (log.level() < settings.level()) {
-            return Optional.of(new RowEntry.RaiseLevel(settings.level()));
+            return List.of(new RowEntry.Freeze());
         }
-        return log.hasBegunAfter(lost) ? Optional.empty() : Optional.of(new RowEntry.Begin(lost));
+        return upgrade.due().map(List::of).orElseGet(recovery::entries);
     }
 
     private Call reading(Function<LogStore, List<Row>> call) {
@@ -214,6 +214,7 @@ final class LogReader implements LogState.Listener {
             needsSnapshot = false;
             differs = false;
             log.load(snapshot);
+            upgrade.onLoaded();
             digests.restart(from, log.digest());
             times().replaceAll(log.state().running(), time);
             onRows(rows, time);
@@ -309,9 +310,11 @@ final class LogReader implements LogState.Listener {
         if (sent.isPresent()) { // the database has lost the row, before it was read
             requests.sentAreUnknown();
             abandonCall();
-        } else if (!needsRepair()) {
+        } else if (!log.isFrozen() && repair().isEmpty()) {
             condition = Condition.SERVING;
             isLoaded = true;
+            recovery.onServing();
+            upgrade.warn();
             firstPositions = log.state().firstPositions();
             expiry.resume(now);
             requests.serveSent();
@@ -326,7 +329,9 @@ final class LogReader implements LogState.Listener {
         long row = log.last().number();
         needsSnapshot = true;
         if (isLoaded) {
-            lost = isLoss && log.position().isAfter(lost) ? log.position() : lost;
+            if (isLoss) {
+                recovery.onLoss();
+            }
             giveUp(Level.WARNING, isLoss
                     ? "The database has lost row " + row + " of the log, by a failover or a restore"
                     : "This instance has paused for so long that row " + row + " of the log is deleted");
@@ -372,6 +377,10 @@ final class LogReader implements LogState.Listener {
                 pace.onEvent(now); // also if nobody waits: a member that makes changes is between two waits
             } else if (change instanceof StateChange.HoldSettled settled && requests.awaits(settled.lock())) {
                 pace.hurry(now);
+            } else if (change instanceof StateChange.SessionBegan began) {
+                upgrade.onHeardOf(began.session());
+            } else if (change instanceof StateChange.SessionOver over) {
+                upgrade.onEnded(over.session());
             }
         }
     }
@@ -379,6 +388,7 @@ final class LogReader implements LogState.Listener {
     @Override
     public void renewed(SessionId session) {
         times().renewDespiteEnd(session, now);
+        upgrade.onHeardOf(session);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.coordination.state.CoordinationState.DueWork;
 import dev.synod.node.port.Snapshot;
 import dev.synod.node.request.AppliedState;
 import dev.synod.node.request.CommandEnvelope;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -123,6 +125,16 @@ final class LogState {
         return position().isAfter(Position.ZERO) && state.firstPositions().first() > lost.number();
     }
 
+    /** The highest position so far. The state has not begun after it. */
+    Position reached() {
+        return new Position(Math.max(position().number(), state.firstPositions().first()));
+    }
+
+    /** The sessions that are open. */
+    Set<SessionId> sessions() {
+        return renewals.keySet();
+    }
+
     /** Applies the row after {@link #last}. */
     void apply(Row row, Listener listener) {
         last = row.id();
@@ -141,7 +153,8 @@ final class LogState {
                 case RowEntry.Renewal(var session) -> renew(session, listener);
                 case RowEntry.Expiry(var session) -> expire(session, row, i, listener);
                 case RowEntry.RaiseLevel(int higher) -> level = Math.max(level, higher);
-                case RowEntry.Begin(var lost) -> begin(lost, row, listener);
+                case RowEntry.Begin(var lost) -> begin(lost, DueWork.DROPPED, row, listener);
+                case RowEntry.Resume(var lost) -> begin(lost, DueWork.KEPT, row, listener);
                 case RowEntry.Freeze freeze -> frozenAt = OptionalLong.of(last.number());
                 case RowEntry.Adopt(byte[] contents) -> adopt(contents, row, listener);
                 case RowEntry.Seal seal -> {
@@ -189,13 +202,13 @@ final class LogState {
         }
     }
 
-    private void begin(Position lost, Row row, Listener listener) {
+    private void begin(Position lost, DueWork work, Row row, Listener listener) {
         if (hasBegunAfter(lost)) {
             return;
         }
         boolean isFounding = position().equals(Position.ZERO);
         // The position before the first is no command's either.
-        state.begin(new Slot(Math.max(Math.max(position().number(), lost.number()) + 2, row.at())));
+        state.begin(new Slot(Math.max(Math.max(position().number(), lost.number()) + 2, row.at())), work);
         renewals.replaceAll((session, before) -> last.number()); // the lost rows may have renewed any of them
         if (isFounding) {
             var limit = RowEntry.OfCommand.envelope(new Command.SetMemoryLimit(MEMORY_LIMIT));
@@ -208,7 +221,7 @@ final class LogState {
         if (row.seen() >= frozenAt.orElseThrow()) {
             frozenAt = OptionalLong.empty();
             readContents(new Reader(ByteBuffer.wrap(contents)));
-            begin(new Position(Math.max(position().number(), state.firstPositions().first())), row, listener);
+            begin(reached(), level >= FeatureLevel.LEVEL_13 ? DueWork.KEPT : DueWork.DROPPED, row, listener);
         }
     }
 

@@ -64,6 +64,7 @@ public final class Replica implements Coordinator {
     private final ReplicaRequests requests;
     private final CompletableFuture<ReplicaStatus> started = new CompletableFuture<>();
     private final CompletableFuture<ReplicaStatus> ended = new CompletableFuture<>();
+    private final CompletableFuture<ReplicaStatus> raised = new CompletableFuture<>();
     private volatile Optional<String> snapshotFailure = Optional.empty();
 
     public Replica(ReplicaSettings settings, Ports ports) {
@@ -108,6 +109,9 @@ public final class Replica implements Coordinator {
         if (reader.condition() != Condition.LOADING && !started.isDone()) {
             started.complete(standing());
         }
+        if (!raised.isDone() && reader.condition() != Condition.LOADING && !reader.upgrade().isWanted()) {
+            raised.complete(standing());
+        }
         if (reader.hasEnded()) {
             ended.complete(standing());
         }
@@ -144,6 +148,16 @@ public final class Replica implements Coordinator {
         return started.copy();
     }
 
+    /** Completes when the replica has loaded the state, and the log has the level that the settings ask for. */
+    public CompletableFuture<ReplicaStatus> raised() {
+        return raised.copy();
+    }
+
+    @Override
+    public String levelRemedy() {
+        return standing().levelObstacle().orElse("Try again.");
+    }
+
     /** Does not wait for the database. */
     public ReplicaStatus standing() {
         var log = reader.log();
@@ -153,6 +167,7 @@ public final class Replica implements Coordinator {
                 log.last().number(),
                 log.position(),
                 log.level(),
+                reader.upgrade().obstacle(),
                 state.memory(),
                 snapshotFailure));
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param obstacle why it does not serve, and the remedy; empty if it serves
  * @param row the number of the last row that it has applied
  * @param level the feature level of the log
+ * @param levelObstacle why that is not the newest level, and the remedy
  * @param snapshotFailure why its last attempt to store a snapshot or to truncate the log has failed
  */
 public record ReplicaStatus(
@@ -18,6 +19,7 @@ public record ReplicaStatus(
         long row,
         Position applied,
         int level,
+        Optional<String> levelObstacle,
         StateMeter.Memory memory,
         Optional<String> snapshotFailure) {
 

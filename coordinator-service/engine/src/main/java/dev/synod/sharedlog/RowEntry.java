@@ -35,6 +35,7 @@ sealed interface RowEntry {
     int ADOPT = 6;
     int SEAL = 7;
     int EXPIRY = 8;
+    int RESUME = 9;
 
     /** A {@link CommandEnvelope}. The row tells its time and whose it is. */
     record OfCommand(Decree.Payload envelope) implements RowEntry {
@@ -65,6 +66,9 @@ sealed interface RowEntry {
      */
     record Begin(Position lost) implements RowEntry {}
 
+    /** As {@link Begin}, but the jobs keep their schedules and waiting requests. It needs feature level 13. */
+    record Resume(Position lost) implements RowEntry {}
+
     /** Its writer has computed other outcomes than another replica. All entries are void until an {@link Adopt}. */
     record Freeze() implements RowEntry {}
 
@@ -84,6 +88,7 @@ sealed interface RowEntry {
                 case Expiry(var session) -> Parts.write(session, out.tag(EXPIRY));
                 case RaiseLevel(int level) -> out.tag(RAISE_LEVEL).number(level);
                 case Begin(var lost) -> out.tag(BEGIN).number(lost.number());
+                case Resume(var lost) -> out.tag(RESUME).number(lost.number());
                 case Freeze freeze -> out.tag(FREEZE);
                 case Adopt(byte[] state) -> out.tag(ADOPT).block(state);
                 case Seal seal -> out.tag(SEAL);
@@ -105,6 +110,7 @@ sealed interface RowEntry {
                         case EXPIRY -> new Expiry(Parts.session(in));
                         case RAISE_LEVEL -> new RaiseLevel(in.count());
                         case BEGIN -> new Begin(Parts.position(in));
+                        case RESUME -> new Resume(Parts.position(in));
                         case FREEZE -> new Freeze();
                         case ADOPT -> new Adopt(in.block());
                         case SEAL -> new Seal();

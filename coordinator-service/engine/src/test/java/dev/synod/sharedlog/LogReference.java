@@ -5,6 +5,7 @@ import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
+import dev.synod.coordination.state.CoordinationState.DueWork;
 import dev.synod.node.port.PeerMessage.RequestId;
 import dev.synod.node.request.CommandEnvelope;
 import dev.synod.paxos.FeatureLevel;
@@ -38,7 +39,9 @@ final class LogReference {
         var row = committed.row();
         for (var entry : RowEntry.decode(row.entries())) {
             if (entry instanceof RowEntry.Begin(var lost) && begunAt <= lost.number()) {
-                begin(Math.max(row.at(), Math.max(position, lost.number()) + 2), committed);
+                begin(lost, DueWork.DROPPED, committed);
+            } else if (entry instanceof RowEntry.Resume(var lost) && begunAt <= lost.number()) {
+                begin(lost, DueWork.KEPT, committed);
             } else if (entry instanceof RowEntry.Renewal(var session) && session.opened().number() >= begunAt) {
                 renewedIn.computeIfPresent(session, (same, before) -> row.id().number());
             } else if (entry instanceof RowEntry.OfCommand(var payload)) {
@@ -50,10 +53,11 @@ final class LogReference {
         }
     }
 
-    private void begin(long first, SimulatedLog.Committed committed) {
+    private void begin(Position lost, DueWork work, SimulatedLog.Committed committed) {
+        long first = Math.max(committed.row().at(), Math.max(position, lost.number()) + 2);
         begunAt = first;
         position = first - 1;
-        state.beginCluster(new Position(first));
+        state.beginCluster(new Position(first), work);
         renewedIn.replaceAll((session, before) -> committed.row().id().number());
         steps.add(new Step(position(), Optional.empty(), committed.instant(), committed.moment()));
         if (steps.size() == 1) {

@@ -134,7 +134,7 @@ final class LogSimulation {
     private record Seen(long hash, List<SessionView> sessions) {}
 
     private static Seen state(ReplicaHost host) {
-        return ReplicaTest.value(
+        return ReplicaFixture.value(
                 host.replica().readLocally(state -> new Seen(StateHash.of(state), state.sessions("", "", 10))));
     }
 

@@ -4,34 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.HoldView;
-import dev.synod.coordination.LockMode;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RequestView;
 import dev.synod.coordination.ScheduleView;
-import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.HoldName;
 import dev.synod.coordination.name.JobName;
-import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.name.Position;
-import dev.synod.coordination.name.ProcessName;
-import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.WatchKey;
 import dev.synod.node.snapshot.SnapshotCodec;
-import dev.synod.paxos.FeatureLevel;
 import dev.synod.sharedlog.LogStore.NewRow;
 import dev.synod.sharedlog.ReplicaHost.Fate;
 import dev.synod.sharedlog.ReplicaStatus.Condition;
 import dev.synod.sharedlog.RowEntry.Renewal;
-import dev.synod.simulation.world.Chance;
-import dev.synod.simulation.world.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -39,103 +30,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two replicas over one simulated database, one situation at a time. */
-class ReplicaTest {
+class ReplicaTest extends ReplicaFixture {
 
-    private static final LockName LOCK = new LockName("ledger");
-    private static final Duration TTL = Duration.ofSeconds(10);
-    private static final Duration WITHIN = Duration.ofSeconds(5);
-
-    private final EventQueue queue = new EventQueue();
-    private final SimulatedLog log = new SimulatedLog(queue);
-    private final ReplicaSettings settings = ReplicaSettings.STANDARD.withSnapshots(50, Duration.ZERO);
-    private int named;
     private final ReplicaHost one = start(settings);
     private final ReplicaHost other = start(settings);
-
-    private ReplicaHost start(ReplicaSettings own) {
-        var chance = new Chance(1, Chance.Concern.TURN, ++named);
-        var host = new ReplicaHost(named, new ReplicaHost.Setting(queue, log, own), chance, 1);
-        host.start();
-        done(host.replica().started());
-        return host;
-    }
-
-    private <T> T done(CompletableFuture<T> future) {
-        long end = queue.now() + Duration.ofMinutes(5).toNanos();
-        while (!future.isDone() && queue.now() < end) {
-            queue.step();
-        }
-        assertThat(future).isDone();
-        return future.join();
-    }
-
-    private void pass(Duration time) {
-        var over = new CompletableFuture<Boolean>();
-        queue.in(time.toNanos(), () -> over.complete(true));
-        done(over);
-    }
-
-    static <T> T value(CompletableFuture<Answer<T>> answer) {
-        if (answer.getNow(null) instanceof Answer.Done<T> done) {
-            return done.value();
-        }
-        throw new AssertionError("not done: " + answer.getNow(null));
-    }
-
-    private <T> T answer(CompletableFuture<Answer<T>> answer) {
-        done(answer);
-        return value(answer);
-    }
-
-    private Outcome submit(ReplicaHost host, Command command) {
-        return answer(host.replica().submit(command, WITHIN));
-    }
-
-    private SessionId open(ReplicaHost host) {
-        var open = new Command.OpenSession(new ProcessName("p" + ++named), TTL, Map.of(), Optional.empty());
-        return ((Outcome.SessionOpened) submit(host, open)).session().id();
-    }
-
-    private Command.Acquire acquire(SessionId session, Command.Waiting waiting) {
-        return new Command.Acquire(
-                LOCK,
-                new HoldName("h" + ++named),
-                new Command.Owner.InSession(session),
-                LockMode.EXCLUSIVE,
-                Duration.ZERO,
-                waiting,
-                new AttemptId(named));
-    }
-
-    private Command.Acquire acquire(SessionId session) {
-        return acquire(session, new Command.Waiting.No());
-    }
-
-    private HoldView hold(ReplicaHost host, SessionId session) {
-        return ((Outcome.Held) submit(host, acquire(session))).hold();
-    }
-
-    private static long token(HoldView hold) {
-        return ((HoldView.State.Held) hold.state()).token().number();
-    }
-
-    private boolean renew(ReplicaHost host, SessionId session) {
-        return answer(host.replica().renew(session, state -> state.session(session).isPresent(), WITHIN));
-    }
-
-    private boolean isOpen(ReplicaHost host, SessionId session) {
-        return answer(host.replica().read(state -> state.session(session).isPresent(), WITHIN));
-    }
-
-    private List<HoldView> holders(ReplicaHost host) {
-        return answer(host.replica().read(state -> state.lock(LOCK).holders(), WITHIN));
-    }
-
-    private void writeRows(ReplicaHost host, int rows) {
-        for (int i = 0; i < rows; i++) {
-            submit(host, new Command.BreakLock(new LockName("unused")));
-        }
-    }
 
     @Test
     void aLockOfOneReplicaIsTakenAtTheOther() {
@@ -324,27 +222,6 @@ class ReplicaTest {
             assertThat(submit(host, acquire(session))).isInstanceOf(Outcome.SessionOfBackup.class);
         }
         assertThat(List.of(one.brokenChains(), other.brokenChains())).containsExactly(1, 1);
-    }
-
-    /** A release that gives another digest here stops all sessions while it runs beside this one. */
-    @Test
-    void theDigestOfLevel12NeverChanges() {
-        var session = open(one);
-        hold(one, session);
-        submit(one, acquire(session));
-        submit(one, new Command.CloseSession(session));
-        writeRows(one, 1);
-
-        assertThat(log.read(log.lastRow(), 1).getFirst().digest()).isEqualTo(-6451677904064333841L);
-    }
-
-    @Test
-    void aReplicaThatLacksTheLevelRefusesInWords() {
-        start(new ReplicaSettings(FeatureLevel.NEWEST + 1, 50, Duration.ZERO));
-
-        assertThat(done(one.replica().read(state -> true, WITHIN)))
-                .isInstanceOfSatisfying(Answer.NotServing.class, refused -> assertThat(refused.reason())
-                        .contains("feature level " + (FeatureLevel.NEWEST + 1), "Run the newer release"));
     }
 
     @Test

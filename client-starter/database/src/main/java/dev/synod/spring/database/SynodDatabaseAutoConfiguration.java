@@ -73,8 +73,9 @@ public final class SynodDatabaseAutoConfiguration {
         var where = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
         var kind = DatabaseKind.of(source);
         var log = new SynodTables(where, primary, environment, context).createAsAllowed(kind);
-        var loop = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
         var binder = Binder.get(environment);
+        var standard = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
+        var loop = LogSettings.read(binder, standard);
         boolean hasEndpoints = binder.bind("synod.client.endpoints", Bindable.listOf(String.class)).isBound()
                 || context.getBeanProvider(SynodConnectionDetails.class).stream()
                         .anyMatch(details -> !details.endpoints().equals(settings.addresses()));

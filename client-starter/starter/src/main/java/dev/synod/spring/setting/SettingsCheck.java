@@ -37,17 +37,19 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             SynodListenerProperties.class);
 
     /** Those without a record, or with one that cannot be loaded in an application without a database. */
-    private static final Map<String, Class<?>> OTHERS = Map.of(
-            "enabled", boolean.class,
-            "schema", String.class,
-            "fence.filter", boolean.class,
-            "fence.initialize", String.class,
-            "cursor.initialize", String.class,
-            "database.initialize", String.class,
-            "outbox.enabled", boolean.class,
-            "outbox.initialize", String.class,
-            "outbox.wait-at-most", Duration.class,
-            "outbox.relay-interval", Duration.class);
+    private static final Map<String, Class<?>> OTHERS = Map.ofEntries(
+            Map.entry("enabled", boolean.class),
+            Map.entry("schema", String.class),
+            Map.entry("fence.filter", boolean.class),
+            Map.entry("fence.initialize", String.class),
+            Map.entry("cursor.initialize", String.class),
+            Map.entry("database.initialize", String.class),
+            Map.entry("database.level", String.class),
+            Map.entry("database.restored-at", String.class),
+            Map.entry("outbox.enabled", boolean.class),
+            Map.entry("outbox.initialize", String.class),
+            Map.entry("outbox.wait-at-most", Duration.class),
+            Map.entry("outbox.relay-interval", Duration.class));
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {

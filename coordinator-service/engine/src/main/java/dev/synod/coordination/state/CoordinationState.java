@@ -610,8 +610,22 @@ public final class CoordinationState {
      * those of a backup.
      */
     public void beginCluster(Position first) {
+        beginCluster(first, DueWork.DROPPED);
+    }
+
+    /** What becomes of the schedules and waiting requests of jobs when the state begins again. */
+    public enum DueWork {
+        /** A backup does not know what has run since. The state of a sealed log does, and keeps them. */
+        DROPPED,
+        KEPT
+    }
+
+    /** As {@link #beginCluster(Position)}, with a choice for the jobs. */
+    public void beginCluster(Position first, DueWork work) {
         sessions.beginning().begin(first, applied);
-        runs.clusterBegins();
+        if (work == DueWork.DROPPED) {
+            runs.clusterBegins();
+        }
         sessions.indexKeys();
         raisePosition(new Position(first.number() - 1));
     }

@@ -71,6 +71,11 @@ public interface Coordinator {
     /** Where the cluster began, as far as this node knows. It does not wait. */
     FirstPositions firstPositions();
 
+    /** What an operator does about {@link Answer.NotUpgraded}. */
+    default String levelRemedy() {
+        return "When all nodes run the new release, an operator finishes the upgrade with synod upgrade --finish.";
+    }
+
     /** The last position that it has applied. */
     Position applied();
 }

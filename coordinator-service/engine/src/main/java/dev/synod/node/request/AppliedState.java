@@ -51,7 +51,11 @@ public final class AppliedState {
 
     /** See {@link CoordinationState#beginCluster}. */
     public void begin(Slot first) {
-        state.beginCluster(new Position(first.number()));
+        begin(first, CoordinationState.DueWork.DROPPED);
+    }
+
+    public void begin(Slot first, CoordinationState.DueWork work) {
+        state.beginCluster(new Position(first.number()), work);
         firstPositions = state.firstPositions();
     }
 

@@ -32,6 +32,8 @@ public record SharedLogProblems(Supplier<ReplicaStatus> replica) implements Prob
                 "This instance could not store a snapshot and delete old rows of the log: " + why + ".",
                 Optional.of("Mend that, or else the table synod_log grows and each start takes longer."),
                 Optional.empty())));
+        status.levelObstacle().ifPresent(why ->
+                found.add(new Item("upgrade-unfinished", Severity.warning, why, Optional.empty(), Optional.empty())));
         NodeProblems.ofMemory(status.memory(), OF_MEMORY).ifPresent(found::add);
         return found;
     }

@@ -25,7 +25,8 @@ record SharedLogAdministration(Replica replica) implements ClusterAdministration
     static final NodeId SELF = new NodeId(1);
 
     private static final AdminDecision NO_CLUSTER = new AdminDecision.Declined("this instance serves a database, and"
-            + " there are no nodes. To move to a cluster, see synod snapshot --help");
+            + " there are no nodes. An application raises the feature level, with synod.client.database.level. To move"
+            + " to a cluster, see synod snapshot --help");
 
     @Override
     public CompletableFuture<Answer<AdminDecision>> administer(AdminRequest wanted, Duration within) {
