@@ -7,7 +7,6 @@ import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.Position;
 import dev.synod.paxos.FeatureLevel;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ final class LogRecovery {
 
     LogRecovery(Optional<Instant> restoredAt, LogState log) {
         this.log = log;
-        restored = restoredAt.map(time -> new Position(ChronoUnit.MICROS.between(Instant.EPOCH, time)));
+        restored = restoredAt.map(time -> new Position(time.toEpochMilli() * 1_000));
     }
 
     /** Notes that the database has lost the last applied row. */

@@ -43,7 +43,7 @@ final class LogSettings {
         var remedy = "Set it to a time after the backup was taken, with its zone, such as " + Instant.now() + ".";
         try {
             var time = OffsetDateTime.parse(text.replaceFirst(" ", "T").replace(" ", "")).toInstant();
-            if (time.isAfter(Instant.now()) || !time.isAfter(Instant.EPOCH)) {
+            if (time.isAfter(Instant.now()) || time.getEpochSecond() < 0) {
                 throw new InvalidSettingException(
                         RESTORED + " is " + text + ", which is in the future or before 1970", remedy);
             }
