@@ -16,8 +16,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * public void poll() { ... }
  * }</pre>
  *
- * <p>At other instances a call is skipped, or does what {@link #otherwise} says. A method that answers web requests
- * gives 503 there. A message listener is refused at the start, since it would acknowledge the messages that it skips. A
+ * <p>At other instances a call is skipped, or does what {@link #otherwise} says. Inside a web request, a broker's
+ * message or a {@link CausalListener}, it throws {@link NotLeaderException} there, and the request gets 503. On a
+ * message listener itself the annotation is refused at the start, since a follower could handle none of its messages. A
  * parameter of type {@link Leadership} receives the lead.
  *
  * <p>On the class of a {@code SmartLifecycle} bean, or on its {@code start()}, the annotation starts the bean when the
@@ -51,8 +52,11 @@ public @interface LeaderOnly {
      */
     String value();
 
-    /** What a call does if this instance is not the leader. Default: nothing, the call is skipped. */
-    Otherwise otherwise() default Otherwise.SKIP;
+    /**
+     * What a call does if this instance is not the leader. Default: it fails inside a web request or a message, and is
+     * skipped elsewhere.
+     */
+    Otherwise otherwise() default Otherwise.AUTO;
 
     /** The method to call with {@link Otherwise#FALL_BACK}: in the same class, with the same parameters. */
     String fallback() default "";

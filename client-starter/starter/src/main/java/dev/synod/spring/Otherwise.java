@@ -6,12 +6,17 @@ import dev.synod.client.LockUnavailableException;
 public enum Otherwise {
     /**
      * It does nothing. It returns null, an empty Optional, or a stage or publisher that completes without a value. In
-     * Kotlin, declare a nullable return type if a caller uses the result. A method that answers web requests fails
-     * instead, and a message listener is refused at the start.
+     * Kotlin, declare a nullable return type if a caller uses the result. Under a lock or a limit, a method that
+     * answers web requests fails instead. A message listener is refused at the start.
      */
     SKIP,
     /** It throws {@link NotLeaderException} or {@link LockUnavailableException}. */
     FAIL,
     /** It calls the method named by the annotation's {@code fallback}, with the same arguments. */
-    FALL_BACK
+    FALL_BACK,
+    /**
+     * It fails inside a web request, a broker's message or a {@link CausalListener}, which would count as done without
+     * it. Any other call is skipped, such as one of a scheduler or a start-up event.
+     */
+    AUTO
 }

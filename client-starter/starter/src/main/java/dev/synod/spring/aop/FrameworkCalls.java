@@ -9,8 +9,8 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Knows the methods that a framework calls, and whose normal return it takes for work that was done. All types are
- * named by text, because the application may not have them.
+ * Knows at the start which methods a framework calls, and whose normal return it takes for work that was done. For the
+ * methods that these call, see {@link Caller}. All types are named by text, because the application may not have them.
  */
 public final class FrameworkCalls {
 
@@ -51,13 +51,14 @@ public final class FrameworkCalls {
 
     /**
      * What a call does that may not run: a request fails instead of being skipped, since its sender would see a
-     * success.
+     * success. So the method may return any type, and may be {@code @Async}.
      *
      * @param isOfLeader whether all instances but one refuse each call
      * @throws MisusedAnnotationException if messages would be lost
      */
     static Otherwise otherwise(Method method, Class<?> target, Otherwise written, boolean isOfLeader) {
-        if (isListener(method, target) && (written == Otherwise.SKIP || (written == Otherwise.FAIL && isOfLeader))) {
+        boolean isListener = isListener(method, target);
+        if (isListener && (isOfLeader ? written != Otherwise.FALL_BACK : written == Otherwise.SKIP)) {
             throw new MisusedAnnotationException(
                     method,
                     "is a message listener, but its annotation refuses calls, and their messages would be lost",
@@ -67,7 +68,10 @@ public final class FrameworkCalls {
                                     : "Set otherwise = FAIL, so that the message is delivered again.")
                             + " If you mean to drop such messages, do it in a fallback: otherwise = FALL_BACK.");
         }
-        if (written != Otherwise.SKIP || !answersRequests(method)) {
+        if (written == Otherwise.AUTO && (isListener || answersRequests(method)) && !isScheduled(method)) {
+            return Otherwise.FAIL;
+        }
+        if (written != Otherwise.SKIP || isOfLeader || !answersRequests(method)) {
             return written;
         }
         requireNoScheduledRequest(method);
@@ -76,12 +80,16 @@ public final class FrameworkCalls {
 
     /** A schedule's call that may not run is skipped, but a request's must fail. */
     public static void requireNoScheduledRequest(Method method) {
-        if (has(method, OF_REQUESTS) && has(method, List.of(Scheduled.class.getName()))) {
+        if (has(method, OF_REQUESTS) && isScheduled(method)) {
             throw new MisusedAnnotationException(
                     method,
                     "answers web requests and is @Scheduled, so a request that is skipped would look like a success",
                     "Give the request a method of its own. Jobs.runNow starts a job, and says whether it ran.");
         }
+    }
+
+    private static boolean isScheduled(Method method) {
+        return has(method, List.of(Scheduled.class.getName()));
     }
 
     private static boolean answersRequests(Method method) {

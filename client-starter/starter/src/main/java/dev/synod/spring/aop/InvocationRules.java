@@ -17,7 +17,7 @@ public record InvocationRules(Otherwise otherwise, String fallback, WhenLost whe
     public LeaseInvocation guard(Method method, Class<?> target, LeaseSource source) {
         var end = CallEnd.of(method, target);
         var refused = FrameworkCalls.otherwise(method, target, otherwise, lease == Leadership.class);
-        if (refused == Otherwise.SKIP && !end.canBeSkipped()) {
+        if ((refused == Otherwise.SKIP || refused == Otherwise.AUTO) && !end.canBeSkipped()) {
             throw new MisusedAnnotationException(
                     method,
                     "returns " + method.getReturnType().getSimpleName()

@@ -74,7 +74,7 @@ public record LeaseInvocation(
             }
         }
         before.requireValid();
-        return refused(invocation);
+        return refused(invocation, otherwise);
     }
 
     /** Puts the lease into the method's parameter. The result restores the caller's argument, for a fallback. */
@@ -212,9 +212,18 @@ public record LeaseInvocation(
         }
     }
 
+    /** Replaces {@code AUTO} by what it means in this thread. */
+    static Otherwise here(Otherwise rule) {
+        if (rule != Otherwise.AUTO) {
+            return rule;
+        }
+        return Caller.current() == Caller.REQUEST_OR_MESSAGE ? Otherwise.FAIL : Otherwise.SKIP;
+    }
+
     /** Handles a call that may not run in this process now. */
-    @Nullable Object refused(MethodInvocation invocation) throws Throwable {
-        return switch (otherwise) {
+    @Nullable Object refused(MethodInvocation invocation, Otherwise rule) throws Throwable {
+        return switch (rule) {
+            case AUTO -> refused(invocation, here(rule));
             case SKIP -> {
                 SkippedCall.watched(invocation)
                         .ifPresent(outer -> outer.because(source.refusal(invocation.getArguments())));

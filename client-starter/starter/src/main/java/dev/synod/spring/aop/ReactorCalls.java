@@ -34,7 +34,10 @@ final class ReactorCalls {
     static Object call(LeaseInvocation guard, MethodInvocation invocation, OuterLeases before) {
         var first = (ProxyMethodInvocation) invocation;
         var watched = SkippedCall.watched(invocation); // the invocation's attributes belong to all subscriptions
+        var ofCaller = LeaseInvocation.here(guard.otherwise()); // another thread may subscribe
         return guard.end().publisher().of(Flux.deferContextual(context -> {
+            boolean isAwaited = ofCaller == Otherwise.FAIL || context.hasKey(Caller.REQUEST_OR_MESSAGE);
+            var otherwise = guard.otherwise() == Otherwise.AUTO && isAwaited ? Otherwise.FAIL : guard.otherwise();
             // An invocation can proceed only once.
             var call = (ProxyMethodInvocation) first.invocableClone();
             var transaction = CallerTransaction.of(context);
@@ -48,7 +51,7 @@ final class ReactorCalls {
             return Flux.usingWhen(
                     ReactiveTransactionEnd.locks(outer).map(own ->
                             new Subscription(guard, call, watched, transaction, own.orElse(locks), commits)),
-                    subscription -> subscription.run(before),
+                    subscription -> subscription.run(before, otherwise),
                     over -> over.end(over.inner.result(), false),
                     Subscription::fail,
                     Subscription::cancel);
@@ -103,11 +106,12 @@ final class ReactorCalls {
             this.commits = commits;
         }
 
-        Flux<Object> run(OuterLeases before) {
+        Flux<Object> run(OuterLeases before, Otherwise otherwise) {
+            var refused = Flux.defer(() -> refused(before, LeaseInvocation.here(otherwise)));
             var entered = Mono.fromCallable(this::enter);
             var ofSubscriber = transaction.isPending() ? locks : new ConcurrentLinkedDeque<>(locks);
             return onItsThread(entered, ReactorThreads.WAITING)
-                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before) : refused(before))
+                    .flatMapMany(granted -> granted.isPresent() ? work(granted.get(), before, refused) : refused)
                     .doOnNext(value -> hasValue = true)
                     .hide() // so that each element passes through onNext
                     .transform(Operators.<Object, Object>lift((work, next) ->
@@ -148,7 +152,7 @@ final class ReactorCalls {
             return LockUse.with(locks, () -> guard.source().enter(invocation.getArguments()));
         }
 
-        private Flux<Object> work(Lease granted, OuterLeases before) {
+        private Flux<Object> work(Lease granted, OuterLeases before, Flux<Object> refused) {
             var removeLease = guard.pass(granted, invocation);
             if (KotlinDetector.isSuspendingFunction(guard.method())) {
                 RunningCoroutines.count(invocation.getArguments(), code);
@@ -175,7 +179,7 @@ final class ReactorCalls {
                     .onErrorResume(error -> error instanceof OuterLeases.Lost lost && lost.isOf(granted), lost -> {
                         removeLease.run();
                         notBegun = Optional.of(WorkResult.failed(lost));
-                        return refused(before);
+                        return refused;
                     });
         }
 
@@ -187,13 +191,13 @@ final class ReactorCalls {
             return guard.whenLost() == WhenLost.CANCEL ? UntilLost.of(work, guard.source(), granted) : work;
         }
 
-        private Flux<Object> refused(OuterLeases before) {
+        private Flux<Object> refused(OuterLeases before, Otherwise otherwise) {
             before.requireValid();
-            if (guard.otherwise() == Otherwise.SKIP) {
+            if (otherwise == Otherwise.SKIP) {
                 watched.ifPresent(outer -> outer.because(guard.source().refusal(invocation.getArguments())));
                 return Flux.empty();
             }
-            return Flux.defer(() -> result(() -> flux(guard.refused(invocation))));
+            return result(() -> flux(guard.refused(invocation, otherwise)));
         }
 
         private interface Call {

@@ -4,6 +4,7 @@ import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.SynodException;
 import dev.synod.spring.NotLeaderException;
+import dev.synod.spring.aop.Caller;
 import dev.synod.spring.fence.StaleFencingTokenException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,14 +15,17 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.server.WebFilter;
 
 /** Configures the answers to web requests that Synod has not let run or commit, and checks the web settings. */
 @AutoConfiguration(after = {SynodAutoConfiguration.class, SynodFenceAutoConfiguration.class})
@@ -47,6 +51,19 @@ public final class SynodWebAutoConfiguration {
                     "Use Spring MVC and a DataSource. With WebFlux or R2DBC, remove the setting and compare the token"
                             + " yourself.");
         };
+    }
+
+    /** Tells methods that return a publisher that they work for a request, whichever thread calls them. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    static class WebFlux {
+
+        @Bean
+        @Order(Ordered.HIGHEST_PRECEDENCE)
+        WebFilter synodRequestMarker() {
+            return (exchange, chain) ->
+                    chain.filter(exchange).contextWrite(context -> context.put(Caller.REQUEST_OR_MESSAGE, true));
+        }
     }
 
     /**

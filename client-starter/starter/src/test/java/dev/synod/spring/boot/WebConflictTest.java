@@ -12,6 +12,7 @@ import dev.synod.spring.fence.StaleFencingTokenException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
 import org.springframework.util.ReflectionUtils;
@@ -41,6 +43,7 @@ import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** A web request whose lock another process has is answered with 409, and one that may not run with 503. */
 class WebConflictTest {
@@ -84,6 +87,30 @@ class WebConflictTest {
         run(new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class), path, check);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/service", "/service-stage", "/service-mono", "/service-elsewhere", "/scheduled"})
+    void aMethodOfTheLeaderInAnyBeanFails(String path) {
+        Check check = answer -> answer.expectStatus().isEqualTo(HttpStatus.SERVICE_UNAVAILABLE);
+        run(new WebApplicationContextRunner().withUserConfiguration(Servlets.class), path, check);
+        run(new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class), path, check);
+    }
+
+    @Test
+    void withWebFluxAlsoAPublisherThatAnotherThreadAsksFor() {
+        run(
+                new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class),
+                "/service-later",
+                answer -> answer.expectStatus().isEqualTo(HttpStatus.SERVICE_UNAVAILABLE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/service-skips", "/skips"})
+    void unlessItSaysThatItMayBeSkipped(String path) {
+        Check check = answer -> answer.expectStatus().isOk();
+        run(new WebApplicationContextRunner().withUserConfiguration(Servlets.class), path, check);
+        run(new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class), path, check);
+    }
+
     private void assertConflict(WebTestClient.ResponseSpec answer) {
         answer.expectStatus().isEqualTo(HttpStatus.CONFLICT)
                 .expectHeader().contentType(MediaType.APPLICATION_PROBLEM_JSON)
@@ -102,6 +129,8 @@ class WebConflictTest {
                 .withPropertyValues("synod.client.start=lazy", "synod.client.endpoints=http://localhost:1")
                 .withBean(FakeCluster.class, () -> cluster)
                 .withBean(Accounts.class)
+                .withBean(Ledger.class)
+                .withBean(Bookings.class)
                 .withConfiguration(AutoConfigurations.of(
                         AopAutoConfiguration.class, SynodAutoConfiguration.class, SynodWebAutoConfiguration.class))
                 .run(context -> check.accept(client((ApplicationContext) context).get().uri(path).exchange()));
@@ -141,6 +170,74 @@ class WebConflictTest {
         @ExceptionHandler(LockUnavailableException.class)
         @ResponseStatus(HttpStatus.LOCKED)
         void locked() {}
+    }
+
+    static class Ledger {
+
+        @LeaderOnly("anna")
+        public void book() {}
+
+        @LeaderOnly("anna")
+        public CompletableFuture<String> bookInAStage() {
+            return CompletableFuture.completedFuture("done");
+        }
+
+        @LeaderOnly("anna")
+        public Mono<String> bookInAMono() {
+            return Mono.just("done");
+        }
+
+        @LeaderOnly(value = "anna", otherwise = Otherwise.SKIP)
+        public void tidy() {}
+    }
+
+    @RestController
+    static class Bookings {
+
+        private final Ledger ledger;
+
+        Bookings(Ledger ledger) {
+            this.ledger = ledger;
+        }
+
+        @GetMapping("/service")
+        public void service() {
+            ledger.book();
+        }
+
+        @GetMapping("/service-stage")
+        public CompletableFuture<String> stage() {
+            return ledger.bookInAStage();
+        }
+
+        @GetMapping("/service-mono")
+        public Mono<String> mono() {
+            return ledger.bookInAMono();
+        }
+
+        @GetMapping("/service-elsewhere")
+        public Mono<String> elsewhere() {
+            return ledger.bookInAMono().subscribeOn(Schedulers.boundedElastic());
+        }
+
+        @GetMapping("/service-later")
+        public Mono<String> later() {
+            return Mono.defer(ledger::bookInAMono).subscribeOn(Schedulers.boundedElastic());
+        }
+
+        @GetMapping("/service-skips")
+        public void serviceSkips() {
+            ledger.tidy();
+        }
+
+        @GetMapping("/skips")
+        @LeaderOnly(value = "anna", otherwise = Otherwise.SKIP)
+        public void skips() {}
+
+        @GetMapping("/scheduled")
+        @Scheduled(fixedDelay = 1_000)
+        @LeaderOnly("anna")
+        public void scheduled() {}
     }
 
     @RestController

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
+import dev.synod.spring.aop.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -174,6 +176,7 @@ class KafkaContextTest {
         requireNonNull(listeners.getListenerContainer("payouts")).start();
 
         assertKnew("batch of 2", MINE.merge(THEIRS));
+        assertThat(shop.callers).containsEntry("batch of 2", Caller.REQUEST_OR_MESSAGE);
     }
 
     @Test
@@ -198,6 +201,7 @@ class KafkaContextTest {
 
         assertKnew("interceptor of the bean", MINE);
         assertKnew("parcel", MINE);
+        assertThat(shop.callers).containsEntry("parcel", Caller.REQUEST_OR_MESSAGE);
     }
 
     /** An application with interceptors of its own. */
@@ -206,8 +210,10 @@ class KafkaContextTest {
     static class Shop {
 
         private final BlockingQueue<Map.Entry<String, CausalContext>> knew = new LinkedBlockingQueue<>();
+        private final Map<String, Caller> callers = new ConcurrentHashMap<>();
 
         private void tell(String where) {
+            callers.put(where, Caller.current());
             knew.add(Map.entry(where, CausalContextHolder.current()));
         }
 

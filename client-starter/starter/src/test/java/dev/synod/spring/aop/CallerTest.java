@@ -1,0 +1,141 @@
+package dev.synod.spring.aop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.integration.channel.DirectChannel;
+import org.springframework.integration.config.EnableIntegration;
+import org.springframework.integration.handler.MethodInvokingMessageHandler;
+import org.springframework.messaging.support.GenericMessage;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Does the innermost caller decide for whom a thread works? */
+class CallerTest {
+
+    private Caller beforeTheTest = Caller.OTHER;
+
+    @BeforeEach
+    void look() {
+        beforeTheTest = Caller.current();
+    }
+
+    @Test
+    void aTestIsItsMethodsButNoThreadThatItStarts() {
+        assertThat(beforeTheTest).isEqualTo(Caller.TEST);
+        assertThat(Caller.current()).isEqualTo(Caller.TEST);
+        assertThat(CompletableFuture.supplyAsync(Caller::current, task -> new Thread(task).start()).join())
+                .isEqualTo(Caller.OTHER);
+    }
+
+    @Test
+    void anApplicationThatATestStartsAndStopsIsNoTest() {
+        var application = new SpringApplicationBuilder(Watcher.class).web(WebApplicationType.NONE).run();
+        var seen = application.getBean(Watcher.class).seen;
+        application.publishEvent("an order");
+        application.close();
+
+        assertThat(seen.remove("PayloadApplicationEvent")).isEqualTo(Caller.TEST);
+        assertThat(seen).containsKeys("created", "runner", "ApplicationReadyEvent", "ContextClosedEvent", "destroyed");
+        assertThat(seen.values()).containsOnly(Caller.OTHER);
+    }
+
+    @Test
+    void norIsAContextWithoutSpringBoot() {
+        try (var context = new AnnotationConfigApplicationContext(Watcher.class)) {
+            context.start();
+
+            assertThat(context.getBean(Watcher.class).seen)
+                    .containsEntry("ContextRefreshedEvent", Caller.OTHER)
+                    .containsEntry("ContextStartedEvent", Caller.OTHER);
+        }
+    }
+
+    @Test
+    void norIsASchedulerInTheTestsThread() throws NoSuchMethodException {
+        var endpoint = new Endpoint();
+
+        new ScheduledMethodRunnable(endpoint, "work").run();
+
+        assertThat(endpoint.seen).isCompletedWithValue(Caller.OTHER);
+    }
+
+    @Test
+    void aRequestOfMockMvcIsARequest() throws Exception {
+        var endpoint = new Endpoint();
+
+        MockMvcBuilders.standaloneSetup(endpoint).build().perform(MockMvcRequestBuilders.get("/"));
+
+        assertThat(endpoint.seen).isCompletedWithValue(Caller.REQUEST_OR_MESSAGE);
+    }
+
+    @Test
+    void aMessageOfSpringIntegrationIsAMessage() {
+        var endpoint = new Endpoint();
+        var channel = new DirectChannel();
+        try (var context = new AnnotationConfigApplicationContext(Integration.class)) {
+            var handler = new MethodInvokingMessageHandler(endpoint, "work");
+            handler.setBeanFactory(context);
+            channel.subscribe(handler);
+
+            channel.send(new GenericMessage<>("an order"));
+        }
+
+        assertThat(endpoint.seen).isCompletedWithValue(Caller.REQUEST_OR_MESSAGE);
+    }
+
+    @EnableIntegration
+    static class Integration {}
+
+    @RestController
+    public static class Endpoint {
+
+        final CompletableFuture<Caller> seen = new CompletableFuture<>();
+
+        @GetMapping("/")
+        public void work() {
+            seen.complete(Caller.current());
+        }
+    }
+
+    static class Watcher
+            implements InitializingBean, CommandLineRunner, ApplicationListener<ApplicationEvent>, DisposableBean {
+
+        final Map<String, Caller> seen = new LinkedHashMap<>();
+
+        @Override
+        public void afterPropertiesSet() {
+            seen.put("created", Caller.current());
+        }
+
+        @Override
+        public void run(String... arguments) {
+            seen.put("runner", Caller.current());
+        }
+
+        @Override
+        public void onApplicationEvent(ApplicationEvent event) {
+            seen.put(event.getClass().getSimpleName(), Caller.current());
+        }
+
+        @Override
+        public void destroy() {
+            seen.put("destroyed", Caller.current());
+        }
+    }
+}
