@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 /** The machine's monotonic clock, with one daemon thread that runs the due tasks. */
 public final class MachineTimers implements Timers, AutoCloseable {
 
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, Daemons.named("synod-timers"));
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, Daemons.named("synod-timers"));
 
     private volatile Executor closing = Runnable::run;
 
