@@ -27,9 +27,7 @@ public interface Events {
      * @throws SynodException.Refused with {@code IDEMPOTENCY_KEY_REUSED} if the key was used for another event, and
      *     with {@code KEY_FORGOTTEN} if its event was stored and is already deleted
      */
-    default Event publish(String topic, Publication publication, String idempotencyKey) {
-        throw new UnsupportedOperationException(getClass().getName() + " takes no idempotency keys");
-    }
+    Event publish(String topic, Publication publication, String idempotencyKey);
 
     /** The events after a sequence number, oldest first. If there are none, waits for the first one. */
     List<Event> after(String topic, long sequence, Duration wait);

@@ -18,18 +18,8 @@ public interface Locks {
     /** Acquires an exclusive lock. Returns empty if it is not free within {@code wait}. */
     Optional<HeldLock> tryAcquire(String lock, Duration wait);
 
-    /**
-     * Acquires a lock as the options say. Returns empty if it is not free within {@code wait}. An application's own
-     * implementation may know exclusive locks only.
-     *
-     * @throws UnsupportedOperationException if this implementation does not know these options
-     */
-    default Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
-        if (options.equals(LockOptions.EXCLUSIVE)) {
-            return tryAcquire(lock, wait);
-        }
-        throw new UnsupportedOperationException(getClass().getName() + " has exclusive locks without a delay only");
-    }
+    /** Acquires a lock as the options say. Returns empty if it is not free within {@code wait}. */
+    Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait);
 
     /** Acquires all these locks or none, so without deadlocks. Empty if they are not free within {@code wait}. */
     Optional<HeldLock> tryAcquireAll(SortedSet<String> locks, Duration wait);

@@ -1,9 +1,11 @@
 package dev.synod.client;
 
+import dev.synod.api.DueRun;
 import dev.synod.api.DueRuns;
 import dev.synod.api.Run;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,37 +20,40 @@ public interface Runs {
      * @throws SynodException.Refused with {@code JOB_PAUSED} if an operator has paused the job, and with
      *     {@code NAME_IN_USE} if another application uses it
      */
-    Optional<ClaimedRun> claim(ClaimOptions claim);
+    default Optional<ClaimedRun> claim(ClaimOptions claim) {
+        return tryClaim(claim).granted();
+    }
 
     /** As {@link #claim(ClaimOptions)}, but says why it does not get the run. */
     default Claim tryClaim(ClaimOptions claim) {
-        return claim(claim).<Claim>map(Claim.Granted::new).orElse(Claim.Denied.AT_WORK);
+        return tryClaim(claim, ClaimTerms.of(new Basis.Due()));
     }
+
+    /** As {@link #tryClaim(ClaimOptions)}, for a firing that has a schedule or retries, or that is repeated. */
+    Claim tryClaim(ClaimOptions claim, ClaimTerms terms);
 
     /**
      * Tells Synod that this process can run a job, and returns the firings that wait for a process: requested, to be
      * retried, missed or abandoned. Waits until there is one and the job has changed after {@code position}, at most
      * {@code wait}.
-     *
-     * @throws UnsupportedOperationException if the implementation knows no such firings
      */
-    default DueRuns due(JobOptions job, long position, Duration wait) {
-        throw new UnsupportedOperationException();
-    }
+    DueRuns due(JobOptions job, long position, Duration wait);
 
     /**
-     * The newest attempt of a firing; empty if Synod stores none.
-     *
-     * @throws UnsupportedOperationException if the implementation stores no runs
+     * Tells Synod which jobs this process has, and waits for their news with one request. Returns at once for each
+     * watch whose position is 0; otherwise only the jobs with news, or none after {@code wait}. While Synod refuses a
+     * schedule, it returns after some seconds, so that the next call declares it again.
      */
-    default Optional<Run> find(String job, Instant firing) {
-        throw new UnsupportedOperationException();
-    }
+    List<News> due(List<Watch> jobs, Duration wait);
 
-    /** As {@link #tryClaim(ClaimOptions)}, for a firing that has a schedule or retries, or that is repeated. */
-    default Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
-        return tryClaim(claim);
-    }
+    /**
+     * Shows a call as a problem until the result is run or the session ends. Neither call throws or blocks: they retry
+     * in the background. A second report with the same job and id replaces the first.
+     */
+    Runnable reportHung(HungCall call);
+
+    /** The newest attempt of a firing; empty if Synod stores none. */
+    Optional<Run> find(String job, Instant firing);
 
     /** Claims a run as {@link #claim(ClaimOptions)}, also while other runs of the job are claimed. */
     default Optional<ClaimedRun> claim(String job, Instant firing, int maxAttempts) {
@@ -109,7 +114,7 @@ public interface Runs {
         /** It has no run, or an abandoned one with attempts left. */
         record Due() implements Basis {}
 
-        /** A request or a retry waits for it: {@link dev.synod.api.DueRun#request}. The claim uses that up. */
+        /** A request or a retry waits for it: {@link DueRun#request}. The claim uses that up. */
         record Requested(long request) implements Basis {}
 
         /** The caller repeats the attempt with this token, which has ended without success. */
@@ -131,9 +136,46 @@ public interface Runs {
      * A job that this process can run.
      *
      * @param schedule with its zone; empty if it has none
-     * @param catchUp which missed firings are due: {@code last}, or those within a duration; empty for none
+     * @param catchUp which missed firings are due; empty for none. {@code last} is the newest firing; {@code recent} is
+     *     the same, if it is at most an hour late and no other run was in its way; a duration is all within it
      */
     record JobOptions(String job, Optional<String> schedule, Optional<String> catchUp) {}
+
+    /** @param position that of the job's last news, or 0 */
+    record Watch(JobOptions job, Role role, long position) {}
+
+    /** What this process does for a job. It hears aborts in each role. */
+    enum Role {
+        /** It runs the job's schedule and declares it. It gets missed, abandoned, retried and requested firings. */
+        SCHEDULED,
+        /** Its cron is "-". It gets requested firings only. */
+        TURNED_OFF,
+        /** It has the bean, but schedules nothing. It gets requested firings, and says nothing of the schedule. */
+        ON_REQUEST,
+        /** It makes calls that have no runs, such as those of a poller. It declares nothing, and gets only aborts. */
+        CALLS_ONLY
+    }
+
+    /**
+     * All that is due for a job. It replaces the job's earlier news.
+     *
+     * @param job the name as the application wrote it, without the namespace
+     * @param aborts later news can have the same ones again
+     * @param position for the next watch; never 0, and not ordered
+     */
+    record News(String job, List<DueRun> runs, List<Abort> aborts, long position) {}
+
+    /** @param call the fencing token of a run, or the id of a reported {@link HungCall} */
+    record Abort(long call, boolean force, String by) {}
+
+    /**
+     * A call that takes far too long.
+     *
+     * @param id for a run its fencing token, otherwise unique in this process
+     * @param what such as "the call for the key acme"
+     * @param interrupted it was timed out or aborted, but its thread has not ended
+     */
+    record HungCall(String job, long id, String what, Duration running, boolean interrupted) {}
 
     /**
      * A run that this process has claimed and not yet finished. Finish or abandon it even if it is lost: until then,
@@ -148,9 +190,7 @@ public interface Runs {
         int attempt();
 
         /** How often the firing was forced to run again after it had succeeded; 0 if never. */
-        default int round() {
-            return 0;
-        }
+        int round();
 
         void succeeded();
 
@@ -159,19 +199,17 @@ public interface Runs {
 
         /**
          * Reports that the run did nothing, for example because another process had the lock. {@code detail} is a text
-         * for people. Counts as succeeded if the implementation does not know skipped runs.
+         * for people.
          */
-        default void skipped(String detail) {
-            succeeded();
-        }
+        void skipped(String detail);
 
         /** Ends the work without an outcome, so that the run can be claimed again. Does nothing if it is finished. */
-        default void abandon() {}
+        void abandon();
 
         /**
          * Runs the action when Synod has confirmed that the run has succeeded, so that nobody repeats it unless forced.
          * Call it before the run is finished. The action runs in the thread that gets the answer.
          */
-        default void onConfirmed(Runnable action) {}
+        void onConfirmed(Runnable action);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +33,18 @@ public final class SessionNames {
     /** Of each kind. Further names are not compared: a program that makes them from ids must not fill the cluster. */
     private static final int MOST = 1_000;
 
+    /** After this time, a declaration that the cluster has refused is tried again. */
+    static final Duration ASKS_AGAIN = Duration.ofSeconds(5);
+
+    /** After this time, one is tried again that does not wait for a deployment, but for an operator. */
+    private static final Duration ASKS_AGAIN_RARELY = Duration.ofMinutes(1);
+
+    /** So many of the longest names and values fit into a request. */
+    private static final int MOST_IN_REQUEST = 500;
+
     private static final Logger LOG = LoggerFactory.getLogger(SessionNames.class);
-    private static final String NOT_UPGRADED = "The Synod cluster is below feature level 12, which this starter needs:"
-            + " upgrade all its nodes, and then run synod upgrade --finish.";
+    private static final String NOT_UPGRADED = "The Synod cluster is older than this starter: upgrade all its nodes,"
+            + " and then run synod upgrade --finish.";
 
     private final SynodClient client;
     private final SessionKeeper keeper;
@@ -50,6 +60,9 @@ public final class SessionNames {
     /** The last session in which a request has succeeded, which shows that the cluster has the feature level. */
     private Optional<ActiveSession> answered = Optional.empty();
 
+    /** When each refused declaration is tried again, as {@link Timers#nanos}. */
+    private final Map<Use, Long> askedAgainAt = new ConcurrentHashMap<>();
+
     public SessionNames(SynodClient client, SessionKeeper keeper, Naming naming) {
         this.client = client;
         this.keeper = keeper;
@@ -62,7 +75,9 @@ public final class SessionNames {
         LOCK,
         SCHEDULE,
         UNSCHEDULED,
-        CUMULATIVE;
+        TURNED_OFF,
+        CUMULATIVE,
+        PUNCTUAL;
 
         String text() {
             return name().toLowerCase(Locale.ROOT);
@@ -152,32 +167,74 @@ public final class SessionNames {
     }
 
     /**
-     * Says that this process can run a job, now and in each later session. The cluster then knows which firings are
-     * missing, and whether a process could have run them. A refusal is left to the job's claims.
+     * Says that this process can run these jobs, now and in each later session. The cluster then knows which firings
+     * are missing, and whether a process could have run them. A refusal is left to the job's claims.
+     *
+     * @return false if a schedule waits for the end of the sessions that have another
      */
-    void declare(Runs.JobOptions options) {
-        var job = options.job();
-        var kind = options.schedule().isPresent() ? Kind.SCHEDULE : Kind.UNSCHEDULED;
-        if (options.catchUp().equals(Optional.of("last"))) {
-            declare(new Use(Kind.CUMULATIVE, job, naming.job(job), "-"));
-        }
-        declare(new Use(kind, job, naming.job(job), options.schedule().orElse("-")));
+    boolean declare(ActiveSession active, List<Runs.Watch> watches) {
+        var jobs = watches.stream().filter(watch -> watch.role() != Runs.Role.CALLS_ONLY).toList();
+        declareMissing(active, jobs.stream().flatMap(watch -> ofJob(watch.job().job())).toList());
+        var declarations = jobs.stream()
+                .filter(watch -> ofJob(watch.job().job()).noneMatch(use -> isMissing(use, active)))
+                .flatMap(this::declarations)
+                .toList();
+        declareMissing(active, declarations);
+        return declarations.stream().noneMatch(use -> use.kind() == Kind.SCHEDULE && isMissing(use, active));
     }
 
-    private void declare(Use use) {
-        var job = use.written();
-        synchronized (this) {
-            if (status(use).isEmpty() && hasRoom(use)) {
-                note(new Status(use, Optional.empty(), Optional.empty()));
+    private Stream<Use> declarations(Runs.Watch watch) {
+        var job = watch.job().job();
+        Function<Kind, Use> plain = kind -> new Use(kind, job, naming.job(job), "-");
+        var schedule = watch.job().schedule().filter(text -> watch.role() == Runs.Role.SCHEDULED);
+        if (schedule.isEmpty()) {
+            return Stream.of(plain.apply(watch.role() == Runs.Role.TURNED_OFF ? Kind.TURNED_OFF : Kind.UNSCHEDULED));
+        }
+        return Stream.of(
+                        watch.job().catchUp().filter("last"::equals).map(last -> plain.apply(Kind.CUMULATIVE)),
+                        schedule.filter(text -> text.contains("every ")).map(rate -> plain.apply(Kind.PUNCTUAL)),
+                        schedule.map(text -> new Use(Kind.SCHEDULE, job, naming.job(job), text)))
+                .flatMap(Optional::stream);
+    }
+
+    private synchronized boolean isMissing(Use use, ActiveSession active) {
+        return !isGranted(use, active) && hasRoom(use);
+    }
+
+    private void declareMissing(ActiveSession active, List<Use> wanted) {
+        long now = active.timers().nanos();
+        var uses = new ArrayList<Use>();
+        for (Use use : wanted) {
+            if (askedAgainAt.getOrDefault(use, now) - now <= 0 && begin(active, use)) {
+                uses.add(use);
             }
         }
+        for (int from = 0; from < uses.size(); from += MOST_IN_REQUEST) {
+            declareEach(active, uses.subList(from, Math.min(uses.size(), from + MOST_IN_REQUEST)));
+        }
+    }
+
+    /** A refusal names one use, and a missing right fails the whole request. So it asks for each half again. */
+    private void declareEach(ActiveSession active, List<Use> uses) {
         try {
-            keeper.living().ifPresent(active -> {
-                useJob(active, job, Optional.empty());
-                use(active, use);
-            });
+            ask(active, uses);
+            uses.forEach(askedAgainAt::remove);
         } catch (SynodException.Refused refused) {
-            LOG.debug("Synod has not taken the schedule of {}: {}", job, refused.getMessage());
+            boolean isInUse = refused.type() == ProblemType.NAME_IN_USE;
+            // The cluster decides each use by itself, so those whose deployment is over are in force.
+            boolean areWaiting = isInUse
+                    && uses.stream().allMatch(use -> use.kind() == Kind.SCHEDULE && askedAgainAt.containsKey(use));
+            if (uses.size() > 1 && !areWaiting) {
+                declareEach(active, uses.subList(0, uses.size() / 2));
+                declareEach(active, uses.subList(uses.size() / 2, uses.size()));
+                return;
+            }
+            if (uses.size() == 1) {
+                LOG.debug("Synod has not taken the job {}: {}", uses.get(0).written(), refused.getMessage());
+                tell(uses.get(0), refused);
+            }
+            long again = active.timers().nanos() + (isInUse ? ASKS_AGAIN : ASKS_AGAIN_RARELY).toNanos();
+            uses.forEach(use -> askedAgainAt.put(use, again));
         }
     }
 
@@ -216,22 +273,32 @@ public final class SessionNames {
     }
 
     private void use(ActiveSession active, Use use) {
-        synchronized (this) {
-            if (isGranted(use, active) || !hasRoom(use)) {
-                return;
-            }
-            // The cluster gives up the earlier value even if it refuses this one, or if its answer is lost.
-            note(new Status(use, Optional.empty(), status(use).flatMap(Status::refusal)));
+        if (!begin(active, use)) {
+            return;
         }
         try {
             ask(active, List.of(use));
         } catch (SynodException.Refused refused) {
-            var detail = refused.problem().detail();
-            // A leader runs its jobs whatever schedule the others have.
-            if (isFinal(refused) && noteRefusal(use, detail) && !ofLeaders.contains(use.written())) {
-                LOG.atLevel(use.kind() == Kind.SCHEDULE ? Level.WARN : Level.ERROR).log(detail);
-            }
+            tell(use, refused);
             throw refused;
+        }
+    }
+
+    /** Returns whether the cluster must be asked. */
+    private synchronized boolean begin(ActiveSession active, Use use) {
+        if (!isMissing(use, active)) {
+            return false;
+        }
+        // The cluster gives up the earlier value even if it refuses this one, or if its answer is lost.
+        note(new Status(use, Optional.empty(), status(use).flatMap(Status::refusal)));
+        return true;
+    }
+
+    private void tell(Use use, SynodException.Refused refused) {
+        var detail = refused.problem().detail();
+        // A leader runs its jobs whatever schedule the others have.
+        if (isFinal(refused) && noteRefusal(use, detail) && !ofLeaders.contains(use.written())) {
+            LOG.atLevel(use.kind() == Kind.SCHEDULE ? Level.WARN : Level.ERROR).log(detail);
         }
     }
 
@@ -268,7 +335,7 @@ public final class SessionNames {
         var problem = refused.problem();
         return switch (refused.type()) {
             // A node of release 0.1.0 does not know the path.
-            case NOT_UPGRADED, NOT_FOUND -> refusal(ProblemType.NOT_UPGRADED, NOT_UPGRADED, Map.of());
+            case NOT_UPGRADED, NOT_FOUND -> notUpgraded();
             case NAME_IN_USE -> uses.stream()
                     .filter(use -> use.kind().text().equals(problem.fields().get("kind"))
                             && use.name().equals(problem.fields().get("name")))
@@ -277,6 +344,10 @@ public final class SessionNames {
                     .orElse(refused);
             default -> refused;
         };
+    }
+
+    static SynodException.Refused notUpgraded() {
+        return refusal(ProblemType.NOT_UPGRADED, NOT_UPGRADED, Map.of());
     }
 
     private static SynodException.Refused refusal(ProblemType type, String detail, Map<String, Object> fields) {

@@ -2,13 +2,18 @@ package dev.synod.client;
 
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.DueRuns;
+import dev.synod.api.JobNews;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
+import dev.synod.api.WatchJobsRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -17,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +45,7 @@ public final class SessionRuns implements Runs {
     private final Timers timers;
     private final Executor executor;
     private final SessionNames names;
+    private final HungReports hung;
 
     /** For each job, the first firing that has found no session since the last one was opened. */
     private final Map<String, Instant> firstMissed = new ConcurrentHashMap<>();
@@ -54,28 +61,63 @@ public final class SessionRuns implements Runs {
         this.keeper = keeper;
         this.timers = timers;
         this.executor = executor;
+        hung = new HungReports(client, keeper, timers, executor, names.naming());
         keeper.onOpened(firstMissed::clear);
     }
 
     @Override
-    public Optional<ClaimedRun> claim(ClaimOptions claim) {
-        return tryClaim(claim).granted();
+    public DueRuns due(JobOptions job, long position, Duration wait) {
+        keeper.living().ifPresent(active -> names.declare(active, List.of(new Watch(job, Role.SCHEDULED, position))));
+        return client.dueRuns(names.naming().job(job.job()), job.catchUp(), position, wait);
     }
 
     @Override
-    public DueRuns due(JobOptions job, long position, Duration wait) {
-        names.declare(job);
-        return client.dueRuns(names.naming().job(job.job()), job.catchUp(), position, wait);
+    public List<News> due(List<Watch> jobs, Duration wait) {
+        var active = keeper.require();
+        var limit = names.declare(active, jobs) ? wait : Collections.min(List.of(wait, SessionNames.ASKS_AGAIN));
+        var watches = new ArrayList<WatchJobsRequest.@Nullable Watch>();
+        jobs.forEach(job -> watches.add(inRequest(job)));
+        try {
+            return client.jobNews(active.session(), new WatchJobsRequest(Optional.of(watches)), limit).jobs().stream()
+                    .map(this::news)
+                    .toList();
+        } catch (SynodException.Refused refused) {
+            if (SessionKeeper.hasEnded(refused)) {
+                keeper.ended(active);
+                throw new SynodException.Unavailable("this process has lost its session", refused);
+            }
+            throw refused.type() == ProblemType.NOT_FOUND ? SessionNames.notUpgraded() : refused;
+        }
+    }
+
+    private WatchJobsRequest.Watch inRequest(Watch watch) {
+        return new WatchJobsRequest.Watch(
+                Optional.of(names.naming().job(watch.job().job())),
+                Optional.of(switch (watch.role()) {
+                    case SCHEDULED -> "all";
+                    case TURNED_OFF, ON_REQUEST -> "requests";
+                    case CALLS_ONLY -> "aborts";
+                }),
+                watch.job().catchUp(),
+                Optional.of(watch.position()));
+    }
+
+    private News news(JobNews.OfJob news) {
+        return new News(
+                news.job().substring(names.naming().prefix().length()),
+                news.runs(),
+                news.aborts().stream().map(abort -> new Abort(abort.call(), abort.force(), abort.by())).toList(),
+                news.position());
+    }
+
+    @Override
+    public Runnable reportHung(HungCall call) {
+        return hung.report(call);
     }
 
     @Override
     public Optional<Run> find(String job, Instant firing) {
         return client.run(names.naming().job(job), firing);
-    }
-
-    @Override
-    public Claim tryClaim(ClaimOptions claim) {
-        return tryClaim(claim, ClaimTerms.of(new Basis.Due()));
     }
 
     @Override
@@ -284,6 +326,12 @@ public final class SessionRuns implements Runs {
         timers.await(over);
     }
 
+    /** Replaces half a surrogate pair by a question mark. Synod would refuse it, and the run would never end. */
+    static String cut(String text, int most) {
+        var cut = text.substring(0, Math.min(most, text.length()));
+        return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
     record Named(String session, String job, Instant firing) {}
 
     private final class Mine extends SessionLease implements ClaimedRun {
@@ -331,18 +379,12 @@ public final class SessionRuns implements Runs {
 
         @Override
         public void failed(String detail) {
-            finish(FAILED, Optional.of(cut(detail)));
+            finish(FAILED, Optional.of(cut(detail, LONGEST_DETAIL)));
         }
 
         @Override
         public void skipped(String detail) {
-            finish("skipped", Optional.of(cut(detail)));
-        }
-
-        /** Replaces half a surrogate pair by a question mark. Synod would refuse it, and the run would never end. */
-        private static String cut(String detail) {
-            var cut = detail.substring(0, Math.min(LONGEST_DETAIL, detail.length()));
-            return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+            finish("skipped", Optional.of(cut(detail, LONGEST_DETAIL)));
         }
 
         @Override

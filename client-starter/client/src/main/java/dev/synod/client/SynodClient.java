@@ -8,7 +8,9 @@ import dev.synod.api.Election;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -20,6 +22,7 @@ import dev.synod.api.Session;
 import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -107,9 +110,15 @@ public interface SynodClient {
      * What the instances of a job should claim. Waits until the job has changed after {@code position} and may have
      * such a firing, but at most for {@code wait}.
      *
-     * @param catchUp which missed firings: {@code last}, or those within a duration; none if empty
+     * @param catchUp which missed firings: {@code recent}, {@code last}, or those within a duration; none if empty
      */
     DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait);
+
+    /** What a session should claim or interrupt, as soon as one of its jobs has news, or at the end of {@code wait}. */
+    JobNews jobNews(String session, WatchJobsRequest request, Duration wait);
+
+    /** Replaces the list of the session's hung calls. */
+    void reportHung(String session, HungCallsRequest request);
 
     /** Asks that one instance runs the job now, or one of its firings again. Does not wait for the run. */
     RunRequest requestRun(String job, StartRunRequest request);

@@ -8,7 +8,9 @@ import dev.synod.api.Election;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -22,6 +24,7 @@ import dev.synod.api.Session;
 import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -289,6 +292,16 @@ class ScriptedClient implements SynodClient {
 
     @Override
     public DueRuns dueRuns(String job, Optional<String> catchUp, long position, Duration wait) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public JobNews jobNews(String session, WatchJobsRequest request, Duration wait) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void reportHung(String session, HungCallsRequest request) {
         throw new UnsupportedOperationException();
     }
 

@@ -92,6 +92,11 @@ class TopicBoundsTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             assertThat(++requests).as("requests").isLessThan(50);
             last += growth;

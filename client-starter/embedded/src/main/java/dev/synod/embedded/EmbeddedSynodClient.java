@@ -11,7 +11,9 @@ import dev.synod.api.Election;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -26,6 +28,7 @@ import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -49,6 +52,7 @@ import dev.synod.service.EventJson;
 import dev.synod.service.EventService;
 import dev.synod.service.EventService.CursorName;
 import dev.synod.service.EventsRequest;
+import dev.synod.service.HungCallService;
 import dev.synod.service.InvalidRequestException;
 import dev.synod.service.JobService;
 import dev.synod.service.LockService;
@@ -105,6 +109,7 @@ public final class EmbeddedSynodClient implements SynodClient {
     private final PartitionService partitions;
     private final RunService runs;
     private final JobService jobs;
+    private final HungCallService hungCalls;
     private final EventService events;
 
     /** Releases that wait for a moment, so that the next acquire shares their row of the log. */
@@ -124,6 +129,7 @@ public final class EmbeddedSynodClient implements SynodClient {
         partitions = new PartitionService(node);
         runs = new RunService(node, connection::wall);
         jobs = new JobService(node, new JobClock(connection::wall, text -> CronExpression.parse(text)::next));
+        hungCalls = new HungCallService(node, connection::wall);
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
     }
 
@@ -372,6 +378,17 @@ public final class EmbeddedSynodClient implements SynodClient {
         var asked = new JobService.Poll(
                 catchUp, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)));
         return poll(wait, context -> jobs.due(job, asked, context));
+    }
+
+    @Override
+    public JobNews jobNews(String session, WatchJobsRequest request, Duration wait) {
+        var asked = new JobService.Watcher(session, Optional.of(DurationText.format(wait)), job -> true);
+        return poll(wait, context -> jobs.news(asked, request, context));
+    }
+
+    @Override
+    public void reportHung(String session, HungCallsRequest request) {
+        call(context -> hungCalls.report(session, request, context));
     }
 
     @Override

@@ -40,6 +40,8 @@ public record Firing(
         no_majority,
         paused,
         still_running,
-        not_claimed
+        not_claimed,
+        turned_off,
+        schedule_changed
     }
 }

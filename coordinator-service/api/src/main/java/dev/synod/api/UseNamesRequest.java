@@ -15,8 +15,9 @@ public record UseNamesRequest(Optional<List<@Nullable Use>> uses) {
      * What a session means by one name. All live sessions must mean the same.
      *
      * @param kind job, election or lock to compare applications; schedule to declare a job with its schedule;
-     *     unscheduled to declare a job that has none, and cumulative for one whose run also does the work of missed
-     *     firings, both with the value "-"
+     *     with the value "-": unscheduled to declare a job that has none, turned_off for one whose schedule is turned
+     *     off, cumulative for one whose run also does the work of missed firings, and punctual for one whose rate the
+     *     session claims at the firings' times
      * @param name of the job, the election or the lock
      * @param value the application, or the job's schedule with its zone; 1 to 1,024 characters
      */

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  *
  * @param schedule empty if no instance has declared the job
  * @param instances how many open sessions have declared it
+ * @param isPunctual whether none of them may claim a rate's firing at any time of its period
  * @param forgottenThrough a firing up to this one may have had a run that is no longer stored
  * @param runs those that were asked for, the newest firing first
+ * @param inProgress all claimed runs, the newest firing first
  * @param attempts of those among these runs that began more than once, or on request
  * @param lastSuccess the newest stored run that has succeeded
  * @param waiting the requests that nobody has claimed, the oldest firing first
@@ -23,8 +25,10 @@ public record JobHistory(
         JobView job,
         Optional<ScheduleView> schedule,
         int instances,
+        boolean isPunctual,
         Optional<Instant> forgottenThrough,
         List<RunView> runs,
+        List<RunView> inProgress,
         List<Attempts> attempts,
         Optional<RunView> lastSuccess,
         List<RequestView> waiting,
@@ -55,7 +59,9 @@ public record JobHistory(
                 known.since(),
                 Stream.concat(known.gaps().stream(), Stream.of(gap)).toList(),
                 known.work()));
-        return new JobHistory(job, longer, instances, forgottenThrough, runs, attempts, lastSuccess, waiting, changed);
+        return new JobHistory(
+                job, longer, instances, isPunctual, forgottenThrough, runs, inProgress, attempts, lastSuccess, waiting,
+                changed);
     }
 
     public Optional<RequestView> waiting(Instant firing) {

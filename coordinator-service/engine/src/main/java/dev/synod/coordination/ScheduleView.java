@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param text the schedule; empty if the job only runs on request. The state does not interpret it
  * @param position where it was first declared
- * @param since wall-clock time of that decree; earlier firings were not missed
+ * @param since wall-clock time of that decree, or of the first refusal that it ends; earlier firings were not missed
  * @param gaps the newest times in which it could not run
  * @param work as the last instances have declared it
  */
@@ -38,6 +38,10 @@ public record ScheduleView(Optional<String> text, Position position, Instant sin
     /** Why a job could not run. If several apply, the first is told. */
     public enum Cause {
         PAUSED,
+        /** Only instances with the schedule turned off lived. Not stored: it follows from {@link JobMarks}. */
+        TURNED_OFF,
+        /** The instances with this schedule waited for the end of those with the earlier one. Not stored either. */
+        SCHEDULE_CHANGED,
         NO_INSTANCE,
         NO_MAJORITY
     }

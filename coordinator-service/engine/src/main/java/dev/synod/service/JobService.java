@@ -1,25 +1,26 @@
 package dev.synod.service;
 
-import dev.synod.api.DueRun;
 import dev.synod.api.DueRuns;
-import dev.synod.api.DurationText;
 import dev.synod.api.Firing;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.JobPage;
 import dev.synod.api.RunRequest;
 import dev.synod.api.StartRunRequest;
 import dev.synod.api.Timetable;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.JobHistory.Attempts;
+import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
-import dev.synod.coordination.name.TopicName;
+import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
@@ -33,21 +34,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Jobs against their schedules: what has run, what is missing and what is due; and requests for runs. */
 public final class JobService {
-
-    private static final int MOST_ABANDONED = 100;
-
-    /** Each change of a run, each request, and the end of each pause is an event in this topic. */
-    private static final WatchKey RUNS = new WatchKey.OfTopic(new TopicName("synod.runs"));
-
-    private static final DurationLimits CATCH_UP =
-            new DurationLimits(Duration.ofSeconds(1), Duration.ofDays(1_000), Duration.ZERO);
 
     private static final Listing<JobHistory> JOBS = new Listing<>(
             (state, search) -> (prefix, after, limit) -> JobCalendar.histories(state, prefix, after, limit),
@@ -72,6 +63,13 @@ public final class JobService {
 
     /** The parameters of a request for the due runs. */
     public record Poll(Optional<String> catchUp, Optional<String> afterPosition, Optional<String> waitAtMost) {}
+
+    /**
+     * Who asks for the news of jobs.
+     *
+     * @param mayRun whether the caller has the right to run a job. Of the others, it hears only aborts
+     */
+    public record Watcher(String session, Optional<String> waitAtMost, Predicate<String> mayRun) {}
 
     // ---- jobs and firings
 
@@ -233,7 +231,7 @@ public final class JobService {
     public Result<DueRuns> due(String job, Poll poll, RequestContext request) {
         var fields = new RequestValidation();
         var read = fields.read("job", job, JobName::new);
-        var catchUp = poll.catchUp().flatMap(text -> fields.read("catchUp", text, this::catchUp));
+        var catchUp = poll.catchUp().flatMap(text -> fields.read("catchUp", text, CatchUp::parse));
         var after = fields.number("afterPosition", poll.afterPosition(), 0).map(Position::new).orElse(Position.ZERO);
         var wait = fields.duration("wait", poll.waitAtMost(), DurationLimits.WAIT);
         var consistency = request.consistency(fields);
@@ -253,9 +251,14 @@ public final class JobService {
         }
         return node.show(
                 consistency,
-                state -> DueFacts.of(state, name, catchUp.isPresent() ? Integer.MAX_VALUE : 0),
+                state -> DueFacts.of(state, name, catchUp),
                 (facts, position) -> new Result.Ok<>(due(facts, catchUp), position),
                 request);
+    }
+
+    private DueRuns due(DueFacts facts, Optional<CatchUp> catchUp) {
+        var missed = catchUp.flatMap(which -> which.next().apply(clock.calendar(facts.history())));
+        return new DueRuns(facts.due(missed, clock.instant()), facts.history().changed().number());
     }
 
     /** Returns false at once if too many requests wait. */
@@ -265,61 +268,26 @@ public final class JobService {
         }
         try {
             request.waiter().await(node.await(
-                    RUNS, state -> Optional.of(true).filter(any -> hasNews.test(state)), request.waiter().limit(wait)));
+                    WatchKey.ofJobs(),
+                    state -> Optional.of(true).filter(any -> hasNews.test(state)),
+                    request.waiter().limit(wait)));
             return true;
         } finally {
             request.waiter().leave();
         }
     }
 
-    private Function<JobCalendar, Optional<Instant>> catchUp(String text) {
-        if (text.equals("last")) {
-            return JobCalendar::lastWithoutRun;
+    /** Returns the news of a session's jobs: at once if there are any, and else when the first comes. */
+    public Result<JobNews> news(Watcher watcher, WatchJobsRequest body, RequestContext request) {
+        var fields = new RequestValidation();
+        var session = fields.read("session", watcher.session(), SessionId::parse);
+        var wait = fields.duration("wait", watcher.waitAtMost(), DurationLimits.WAIT);
+        var jobs = fields.list("jobs", body.jobs(), NameUse.MOST, (place, watch) ->
+                WatchedJob.read(place, watch, watcher.mayRun(), fields));
+        if (jobs.stream().map(WatchedJob::name).distinct().count() < jobs.size()) {
+            fields.reject("jobs", "must have each job once");
         }
-        try {
-            Duration within = CATCH_UP.read(text);
-            return calendar -> calendar.firstWithoutRun(clock.instant().minus(within));
-        } catch (IllegalArgumentException unreadable) {
-            throw new IllegalArgumentException("must be last, or a duration from " + DurationText.format(
-                    CATCH_UP.least()) + " to " + DurationText.format(CATCH_UP.most()) + " such as 6h", unreadable);
-        }
-    }
-
-    /** @param requested the stored runs of the firings for which requests wait */
-    private record DueFacts(JobHistory history, List<RunView> abandoned, List<RunView> requested) {
-
-        static DueFacts of(CoordinationState state, JobName job, int runs) {
-            var history = state.history(job, Optional.empty(), runs);
-            return new DueFacts(
-                    history,
-                    state.repeatableRuns(job, MOST_ABANDONED),
-                    history.waiting().stream().flatMap(request -> state.run(job, request.firing()).stream()).toList());
-        }
-    }
-
-    private DueRuns due(DueFacts facts, Optional<Function<JobCalendar, Optional<Instant>>> catchUp) {
-        var due = new TreeMap<Instant, DueRun>();
-        if (facts.history().job().pause().isEmpty()) {
-            catchUp.flatMap(which -> which.apply(clock.calendar(facts.history()))).ifPresent(firing ->
-                    due.put(firing, new DueRun(firing, DueRun.Kind.missed, Optional.empty(), 0, Optional.empty())));
-            facts.abandoned().forEach(run -> due.put(run.firing(), new DueRun(
-                    run.firing(), DueRun.Kind.abandoned, Optional.empty(), 0, Optional.of(ApiMapper.run(run)))));
-            facts.history().waiting().forEach(request -> due.put(request.firing(), due(request, facts)));
-        }
-        return new DueRuns(List.copyOf(due.values()), facts.history().changed().number());
-    }
-
-    private DueRun due(RequestView request, DueFacts facts) {
-        // Rounded up, and never more than the pause: the decree's time is that of another clock.
-        long left = Duration.between(clock.instant(), request.notBefore()).plusNanos(999_999).toMillis();
-        return new DueRun(
-                request.firing(),
-                request.retries() > 0 ? DueRun.Kind.retry : DueRun.Kind.requested,
-                Optional.of(request.position().number()),
-                Math.clamp(left, 0, Duration.between(request.at(), request.notBefore()).toMillis()),
-                facts.requested().stream()
-                        .filter(run -> run.firing().equals(request.firing()))
-                        .findFirst()
-                        .map(ApiMapper::run));
+        fields.check();
+        return new JobWatch(node, clock, session.orElseThrow(), jobs).news(wait, request);
     }
 }

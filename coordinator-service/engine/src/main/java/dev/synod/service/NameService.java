@@ -1,13 +1,17 @@
 package dev.synod.service;
 
+import dev.synod.api.ProblemType;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.JobMarks;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.SessionId;
-import java.util.ArrayList;
+import dev.synod.node.port.Answer;
+import dev.synod.service.RequestContext.Consistency;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The names that sessions use. Processes find out here that they mean different things by one name. */
 public final class NameService {
@@ -24,26 +28,34 @@ public final class NameService {
     public Result<Result.Done> use(String session, UseNamesRequest body, RequestContext request) {
         var fields = new RequestValidation();
         var id = fields.read("session", session, SessionId::parse);
-        var given = body.uses().orElse(List.of());
-        if (body.uses().isEmpty()) {
-            fields.reject("uses", "is required");
-        } else if (given.size() > NameUse.MOST) {
-            fields.reject("uses", "must have at most " + NameUse.MOST + " entries");
-        }
-        var uses = new ArrayList<NameUse>();
-        for (int i = 0; i < given.size(); i++) {
-            var use = given.get(i);
-            if (use == null) {
-                fields.reject("uses[" + i + "]", "must be an object");
-            } else {
-                read("uses[" + i + "].", use, fields).ifPresent(uses::add);
-            }
-        }
+        var uses = fields.list("uses", body.uses(), NameUse.MOST, (place, use) -> read(place, use, fields)).stream()
+                .flatMap(List::stream)
+                .toList();
         fields.check();
-        return node.command(new Command.UseNames(id.orElseThrow(), uses), request);
+        var result = node.command(new Command.UseNames(id.orElseThrow(), uses), request);
+        if (result instanceof Result.Failed<Result.Done> failed
+                && failed.problem().type().equals(ProblemType.NAME_IN_USE.urn())) {
+            markRefused(id.orElseThrow(), uses, request.ofService());
+        }
+        return result;
     }
 
-    private static Optional<NameUse> read(String place, UseNamesRequest.Use use, RequestValidation fields) {
+    /** The firings that the session skips from now on may turn out to be missed. If this fails, it soon asks again. */
+    private void markRefused(SessionId session, List<NameUse> uses, RequestContext own) {
+        var missing = node.read(
+                Consistency.LOCAL,
+                state -> uses.stream()
+                        .filter(use -> use.kind() == NameUse.Kind.SCHEDULE && !state.uses(session, use))
+                        .map(use -> JobMarks.refused(new JobName(use.name()), use.value()))
+                        .filter(mark -> !state.uses(session, mark))
+                        .toList(),
+                own);
+        if (missing instanceof Answer.Done<List<NameUse>> marks && !marks.value().isEmpty()) {
+            node.command(new Command.UseNames(session, marks.value()), own);
+        }
+    }
+
+    private static Optional<List<NameUse>> read(String place, UseNamesRequest.Use use, RequestValidation fields) {
         var kind = fields.readRequired(place + "kind", use.kind(), NameService::kind);
         var name = use.name().isEmpty()
                 ? fields.readRequired(place + "name", use.name(), JobName::new)
@@ -51,20 +63,28 @@ public final class NameService {
         var value = fields.readRequired(place + "value", use.value().filter(text -> !text.isEmpty()), text -> text);
         value.ifPresent(text -> fields.text(place + "value", text, LONGEST_VALUE));
         return fields.isValid()
-                ? Optional.of(new NameUse(kind.orElseThrow(), name.orElseThrow().text(), value.orElseThrow()))
+                ? Optional.of(kind.orElseThrow().apply(name.orElseThrow(), value.orElseThrow()))
                 : Optional.empty();
     }
 
-    private static NameUse.Kind kind(String text) {
+    /** Returns what a name and a value of this kind are stored as. */
+    private static BiFunction<JobName, String, List<NameUse>> kind(String text) {
         return switch (text) {
-            case "job" -> NameUse.Kind.JOB;
-            case "election" -> NameUse.Kind.ELECTION;
-            case "lock" -> NameUse.Kind.LOCK;
-            case "schedule" -> NameUse.Kind.SCHEDULE;
-            case "unscheduled" -> NameUse.Kind.UNSCHEDULED;
-            case "cumulative" -> NameUse.Kind.CUMULATIVE;
-            default ->
-                throw new IllegalArgumentException("must be job, election, lock, schedule, unscheduled or cumulative");
+            case "job" -> as(NameUse.Kind.JOB);
+            case "election" -> as(NameUse.Kind.ELECTION);
+            case "lock" -> as(NameUse.Kind.LOCK);
+            case "schedule" -> as(NameUse.Kind.SCHEDULE);
+            case "unscheduled" -> as(NameUse.Kind.UNSCHEDULED);
+            case "cumulative" -> as(NameUse.Kind.CUMULATIVE);
+            case "turned_off" -> (job, value) ->
+                    List.of(new NameUse(NameUse.Kind.UNSCHEDULED, job.text(), value), JobMarks.turnedOff(job));
+            case "punctual" -> (job, value) -> List.of(JobMarks.punctual(job));
+            default -> throw new IllegalArgumentException(
+                    "must be job, election, lock, schedule, unscheduled, turned_off, cumulative or punctual");
         };
+    }
+
+    private static BiFunction<JobName, String, List<NameUse>> as(NameUse.Kind kind) {
+        return (name, value) -> List.of(new NameUse(kind, name.text(), value));
     }
 }

@@ -29,6 +29,11 @@ public record RequestContext(
         return new RequestContext(known, consistency, waiter, readable, requester);
     }
 
+    /** Returns a copy for a command that the service sends by itself, in whoever's session. */
+    RequestContext ofService() {
+        return new RequestContext(CausalContext.EMPTY, consistency, waiter, topics, Optional.empty());
+    }
+
     /** Whether the caller accepts a state that lacks the newest changes. */
     public boolean readsLocally() {
         return consistency(new RequestValidation()) == Consistency.LOCAL;

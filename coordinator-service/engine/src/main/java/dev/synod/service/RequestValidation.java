@@ -19,9 +19,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the errors of one request, field by field, so that one answer lists them all.
@@ -94,6 +96,27 @@ public final class RequestValidation {
             return Optional.empty();
         }
         return read(field, text.get(), reader);
+    }
+
+    /** Reads a required list. The reader gets each entry with the path to its fields, such as {@code uses[0].}. */
+    <T, R> List<R> list(
+            String field, Optional<List<@Nullable T>> given, int most, BiFunction<String, T, Optional<R>> reader) {
+        var entries = given.orElse(List.of());
+        if (given.isEmpty()) {
+            reject(field, "is required");
+        } else if (entries.size() > most) {
+            reject(field, "must have at most " + most + " entries");
+        }
+        var read = new ArrayList<R>();
+        for (int i = 0; i < entries.size(); i++) {
+            var entry = entries.get(i);
+            if (entry == null) {
+                reject(field + "[" + i + "]", "must be an object");
+            } else {
+                reader.apply(field + "[" + i + "].", entry).ifPresent(read::add);
+            }
+        }
+        return read;
     }
 
     /** Parses a duration. Returns the default of {@code range} if the field is absent or wrong. */

@@ -38,6 +38,7 @@ record ApiRequest(
     }
 
     static final String KEEP_ALIVE = "/v1/sessions/{session}/keep-alive";
+    static final String JOB_NEWS = "/v1/sessions/{session}/job-news?wait={wait}";
 
     ApiRequest {
         // A value in the query may be any text.
@@ -60,7 +61,7 @@ record ApiRequest(
 
     /** Whether the request changes nothing, so that it is safe to lose its answer. */
     boolean isRead() {
-        return method == Method.GET;
+        return method == Method.GET || path.equals(JOB_NEWS);
     }
 
     /** Whether the server may wait for a change before it answers. */

@@ -10,7 +10,9 @@ import dev.synod.api.Election;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -24,6 +26,7 @@ import dev.synod.api.StartRunRequest;
 import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.api.clock.Relation;
 import dev.synod.api.event.BatchReceipt;
@@ -243,6 +246,26 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
                         Method.GET, path + "&catchUp={catchUp}", left, job, position, DurationText.format(left), which))
                 .orElseGet(() -> bare(Method.GET, path, left, job, position, DurationText.format(left)));
         return json.read(endpoints.settle(request.apply(wait), request), DueRuns.class);
+    }
+
+    @Override
+    public JobNews jobNews(String session, WatchJobsRequest body, Duration wait) {
+        var text = Optional.of(json.text(body));
+        Function<Duration, ApiRequest> request = left -> new ApiRequest(
+                Method.POST,
+                ApiRequest.JOB_NEWS,
+                List.of(session, DurationText.format(left)),
+                text,
+                Optional.empty(),
+                left,
+                settings.answerTimeout(),
+                settings.patience());
+        return json.read(endpoints.settle(request.apply(wait), request), JobNews.class);
+    }
+
+    @Override
+    public void reportHung(String session, HungCallsRequest request) {
+        put("/v1/sessions/{session}/hung-calls", request, session);
     }
 
     @Override

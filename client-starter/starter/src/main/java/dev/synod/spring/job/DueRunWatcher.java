@@ -100,8 +100,6 @@ public final class DueRunWatcher {
             on(Thread.currentThread());
             try {
                 follow();
-            } catch (UnsupportedOperationException unknown) {
-                LOG.debug("the application's own Runs knows no due runs of {}", job);
             } catch (RuntimeException | VirtualMachineError unreachable) {
                 if (!isStopped) {
                     followLater(unreachable);

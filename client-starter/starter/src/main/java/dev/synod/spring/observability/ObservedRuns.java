@@ -8,16 +8,12 @@ import dev.synod.client.Runs;
 import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Observes runs from their claim to their end. */
 record ObservedRuns(Runs runs, Observations observations) implements Runs {
-
-    @Override
-    public Optional<ClaimedRun> claim(ClaimOptions claim) {
-        return tryClaim(claim).granted();
-    }
 
     @Override
     public DueRuns due(JobOptions job, long position, Duration wait) {
@@ -30,8 +26,13 @@ record ObservedRuns(Runs runs, Observations observations) implements Runs {
     }
 
     @Override
-    public Claim tryClaim(ClaimOptions claim) {
-        return tryClaim(claim, ClaimTerms.of(new Basis.Due()));
+    public List<News> due(List<Watch> jobs, Duration wait) {
+        return runs.due(jobs, wait);
+    }
+
+    @Override
+    public Runnable reportHung(HungCall call) {
+        return runs.reportHung(call);
     }
 
     @Override

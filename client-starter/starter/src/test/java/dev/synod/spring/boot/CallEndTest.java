@@ -261,6 +261,11 @@ class CallEndTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             return List.of();
         }

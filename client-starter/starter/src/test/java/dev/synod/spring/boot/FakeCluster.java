@@ -1,11 +1,15 @@
 package dev.synod.spring.boot;
 
+import dev.synod.api.DueRuns;
+import dev.synod.api.Run;
 import dev.synod.client.Elections;
 import dev.synod.client.HeldLock;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
+import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
+import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -53,6 +58,14 @@ final class FakeCluster implements Locks, Elections, Runs {
     }
 
     @Override
+    public Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
+        if (!options.equals(LockOptions.EXCLUSIVE)) {
+            throw new UnsupportedOperationException();
+        }
+        return tryAcquire(lock, wait);
+    }
+
+    @Override
     public Optional<HeldLock> tryAcquireAll(SortedSet<String> locks, Duration wait) {
         throw new UnsupportedOperationException();
     }
@@ -66,6 +79,42 @@ final class FakeCluster implements Locks, Elections, Runs {
     public Candidacy stand(String election) {
         story.add("stands in " + election);
         return candidacies.computeIfAbsent(election, FakeCandidacy::new);
+    }
+
+    @Override
+    public DueRuns due(JobOptions job, long position, Duration wait) {
+        due(List.of(), wait);
+        return new DueRuns(List.of(), position);
+    }
+
+    /** Nothing is ever due. */
+    @Override
+    public List<News> due(List<Watch> jobs, Duration wait) {
+        var first = jobs.stream()
+                .filter(watch -> watch.position() == 0)
+                .map(watch -> new News(watch.job().job(), List.of(), List.of(), 1))
+                .toList();
+        try {
+            new CountDownLatch(first.isEmpty() ? 1 : 0).await();
+        } catch (InterruptedException stopped) {
+            throw new SynodException.Unavailable("interrupted", stopped);
+        }
+        return first;
+    }
+
+    @Override
+    public Runnable reportHung(HungCall call) {
+        return () -> {};
+    }
+
+    @Override
+    public Optional<Run> find(String job, Instant firing) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
+        return claim(claim).<Claim>map(Claim.Granted::new).orElse(Claim.Denied.AT_WORK);
     }
 
     @Override
@@ -214,6 +263,17 @@ final class FakeCluster implements Locks, Elections, Runs {
         public int attempt() {
             return 1;
         }
+
+        @Override
+        public int round() {
+            return 0;
+        }
+
+        @Override
+        public void abandon() {}
+
+        @Override
+        public void onConfirmed(Runnable action) {}
 
         @Override
         public void succeeded() {

@@ -70,6 +70,11 @@ class InterruptedEventTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             return List.of();
         }

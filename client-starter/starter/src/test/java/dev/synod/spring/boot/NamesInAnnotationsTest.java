@@ -454,6 +454,11 @@ class NamesInAnnotationsTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long after, Duration wait) {
             return List.of();
         }

@@ -226,8 +226,23 @@ class TakeOversTest {
         }
 
         @Override
-        public Optional<ClaimedRun> claim(ClaimOptions claim) {
-            return cluster.claim(claim);
+        public Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
+            return cluster.tryClaim(claim, terms);
+        }
+
+        @Override
+        public List<News> due(List<Watch> jobs, Duration wait) {
+            return cluster.due(jobs, wait);
+        }
+
+        @Override
+        public Runnable reportHung(HungCall call) {
+            return cluster.reportHung(call);
+        }
+
+        @Override
+        public Optional<Run> find(String job, Instant firing) {
+            return cluster.find(job, firing);
         }
 
         @Override

@@ -14,6 +14,11 @@ final class NoEvents implements Events {
     }
 
     @Override
+    public Event publish(String topic, Publication publication, String idempotencyKey) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public List<Event> after(String topic, long sequence, Duration wait) {
         throw new UnsupportedOperationException();
     }

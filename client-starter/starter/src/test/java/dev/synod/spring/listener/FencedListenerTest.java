@@ -186,6 +186,11 @@ class FencedListenerTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
             var one = new Event("app:1", topic, 1, "placed", Optional.empty(), order, 1, List.of(), stamp, Instant.MIN);

@@ -63,6 +63,11 @@ abstract class JdbcCursorContract {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             var stamp = new CausalStamp("app", new LamportClock(1), VectorClock.EMPTY.tick("app"));
             return LongStream.rangeClosed(sequence + 1, length)

@@ -168,6 +168,11 @@ class ListenerLoopTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             long next = sequence + 1;
             assertThat(next).as("an event that needs no archive").isGreaterThan(archived);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.HeldLock;
 import dev.synod.client.Locks;
+import dev.synod.client.Runs;
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.client.SynodSession;
 import io.micrometer.observation.Observation;
@@ -49,8 +50,8 @@ class FailingObservationTest {
 
     @Test
     void aClaimedRunIsFinished() {
-        var run = fake(ClaimedRun.class, LEASE);
-        var runs = new ObservedRuns(claim -> Optional.of(run), failingAt("close synod.run"));
+        var granted = fake(Runs.class, Map.of("tryClaim", new Runs.Claim.Granted(fake(ClaimedRun.class, LEASE))));
+        var runs = new ObservedRuns(granted, failingAt("close synod.run"));
 
         assertThatThrownBy(() -> runs.claim("nightly", Instant.EPOCH, 1)).hasMessage("close synod.run");
 

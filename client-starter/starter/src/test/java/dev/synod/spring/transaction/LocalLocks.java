@@ -51,7 +51,10 @@ public final class LocalLocks implements Locks {
     /** No test lasts until an end time, so a lock with one is like any other. */
     @Override
     public Optional<HeldLock> tryAcquire(String lock, LockOptions options, Duration wait) {
-        return options.keepFor().isPresent() ? tryAcquire(lock, wait) : Locks.super.tryAcquire(lock, options, wait);
+        if (options.keepFor().isEmpty() && !options.equals(LockOptions.EXCLUSIVE)) {
+            throw new UnsupportedOperationException();
+        }
+        return tryAcquire(lock, wait);
     }
 
     @Override

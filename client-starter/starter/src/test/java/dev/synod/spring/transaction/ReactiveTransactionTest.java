@@ -405,6 +405,11 @@ class ReactiveTransactionTest {
         }
 
         @Override
+        public Event publish(String topic, Publication publication, String idempotencyKey) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<Event> after(String topic, long sequence, Duration wait) {
             return List.of();
         }

@@ -7,6 +7,13 @@ public record JobName(String text) implements Comparable<JobName> {
         Names.checked(text);
     }
 
+    /** Returns this name behind a prefix. If that is too long, a hash takes the place of its end. */
+    public String behind(String prefix) {
+        String whole = prefix + text;
+        String hash = Integer.toHexString(text.hashCode());
+        return whole.length() <= Names.LONGEST ? whole : whole.substring(0, Names.LONGEST - hash.length()) + hash;
+    }
+
     @Override
     public int compareTo(JobName other) {
         return text.compareTo(other.text);

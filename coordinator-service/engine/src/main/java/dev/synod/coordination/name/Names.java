@@ -3,7 +3,7 @@ package dev.synod.coordination.name;
 /** Checks the names that clients choose. */
 final class Names {
 
-    private static final int LONGEST = 200;
+    static final int LONGEST = 200;
     private static final int MOST_DIGITS = 18;
     private static final int MOST_SHOWN = 60;
 

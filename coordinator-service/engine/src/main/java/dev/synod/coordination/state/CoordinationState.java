@@ -464,6 +464,30 @@ public final class CoordinationState {
         return runs.hasWaiting(job);
     }
 
+    /** Returns the jobs with a request, a retry or an abandoned run that waits; some of them more than once. */
+    public List<JobName> jobsWithWaitingRuns() {
+        return runs.awaited();
+    }
+
+    /** Returns the schedule that a session has declared for a job, also if it was refused. */
+    public Optional<String> declaredSchedule(SessionId session, JobName job) {
+        return names.wanted(session, new NameUse(NameUse.Kind.SCHEDULE, job.text(), ""));
+    }
+
+    /** Returns whether the session has this use, and was not refused it. */
+    public boolean uses(SessionId session, NameUse use) {
+        return names.granted(session, use).filter(use.value()::equals).isPresent();
+    }
+
+    /** Returns the granted uses of a kind whose names have this prefix, by name. */
+    public List<NameUse.By> uses(NameUse.Kind kind, String prefix) {
+        return names.beginningLike(new NameUse(kind, prefix, ""));
+    }
+
+    public boolean isOpen(SessionId id) {
+        return sessions.find(id).isPresent();
+    }
+
     public Optional<RunView> run(JobName job, Instant firing) {
         return runs.find(job, firing);
     }

@@ -62,6 +62,20 @@ final class JobEntry {
         return part.descendingMap().values().stream().limit(limit).toList();
     }
 
+    /** Returns the runs after one time and until another, newest first. */
+    Collection<RunView> between(Instant after, Instant until) {
+        return after.isBefore(until) ? runs.subMap(after, false, until, true).descendingMap().values() : List.of();
+    }
+
+    /** Returns the claimed runs, newest first. */
+    List<RunView> inProgress() {
+        return runs.descendingMap().values().stream().filter(JobEntry::isClaimed).limit(claimed).toList();
+    }
+
+    boolean hasRepeatable() {
+        return repeatable > 0;
+    }
+
     /** Returns whether a run of this firing may have been finished and forgotten. */
     boolean mayHaveForgotten(Instant firing) {
         return forgottenThrough.filter(newest -> !firing.isAfter(newest)).isPresent();

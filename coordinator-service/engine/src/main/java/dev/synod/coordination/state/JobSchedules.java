@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.coordination.JobMarks;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.ScheduleView.Cause;
@@ -33,7 +34,8 @@ final class JobSchedules implements StateSection {
     /** A claim outlasts a shorter time without a president. */
     private static final Duration SHORTEST_OUTAGE = Duration.ofSeconds(1);
 
-    private static final List<Cause> CAUSES = List.of(Cause.values());
+    /** The tag of a cause is its index. */
+    private static final List<Cause> CAUSES = List.of(Cause.PAUSED, Cause.NO_INSTANCE, Cause.NO_MAJORITY);
 
     private final int limit;
     private final NameTable names;
@@ -67,6 +69,13 @@ final class JobSchedules implements StateSection {
     Optional<ScheduleView> find(JobName job) {
         return Optional.ofNullable(byJob.get(job.text()))
                 .map(known -> with(known, Stream.concat(known.gaps().stream(), outages.stream()).toList()));
+    }
+
+    /** Returns whether each open session with a schedule of the job claims a rate's firings at their times. */
+    boolean isPunctual(JobName job) {
+        return names.usesOf(job)
+                .filter(by -> by.use().kind() == NameUse.Kind.SCHEDULE)
+                .allMatch(by -> names.granted(by.session(), JobMarks.punctual(job)).isPresent());
     }
 
     int instances(JobName job) {

@@ -141,6 +141,24 @@ final class NameTable implements StateSection {
                 .map(Entry::seen);
     }
 
+    /** Returns what the session means by the name of this use, unless it was refused. */
+    Optional<String> granted(SessionId session, NameUse like) {
+        return Optional.ofNullable(of(session).get(like)).filter(Entry::isGranted).map(entry -> entry.use().value());
+    }
+
+    /** Returns the granted uses of a kind whose names begin with the name of this one. */
+    List<NameUse.By> beginningLike(NameUse use) {
+        return Stream.iterate(entries.ceiling(new Entry(BEFORE_ALL, use, true)), Objects::nonNull, entries::higher)
+                .takeWhile(entry -> entry.use().kind() == use.kind() && entry.use().name().startsWith(use.name()))
+                .map(Entry::seen)
+                .toList();
+    }
+
+    /** Returns what the session means by the name of this use, also if it was refused. */
+    Optional<String> wanted(SessionId session, NameUse like) {
+        return Optional.ofNullable(of(session).get(like)).map(entry -> entry.use().value());
+    }
+
     SessionEntry session(NameUse.By use) {
         return sessions.find(use.session()).orElseThrow();
     }

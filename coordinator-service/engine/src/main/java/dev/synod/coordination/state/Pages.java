@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.coordination.JobMarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -40,10 +41,11 @@ final class Pages {
         return page;
     }
 
-    /** Returns the names of such a page, whose entries have one part each. */
+    /** Returns the names of such a page of jobs, whose entries have one part each. */
     static Stream<String> names(NavigableMap<String, ?> byName, Range range) {
         return rest(byName, range).keySet().stream()
                 .takeWhile(name -> name.startsWith(range.prefix()))
+                .filter(name -> !JobMarks.isMark(name))
                 .limit(Math.min(range.limit(), MOST_PARTS));
     }
 

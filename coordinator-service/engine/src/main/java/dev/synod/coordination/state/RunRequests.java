@@ -51,6 +51,11 @@ final class RunRequests implements StateSection {
         return List.copyOf(of(job, waiting).values());
     }
 
+    /** Returns the job of each request that waits. */
+    List<JobName> jobs() {
+        return waiting.keySet().stream().map(RunKey::job).toList();
+    }
+
     Optional<Attempts> attempts(JobName job, Instant firing) {
         return Optional.ofNullable(attempts.get(new RunKey(job, firing)));
     }

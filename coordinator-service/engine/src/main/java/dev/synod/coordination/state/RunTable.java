@@ -28,6 +28,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.invariant.InvariantViolation;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -529,10 +530,12 @@ final class RunTable {
         List<RunView> runs = before(job, firing, limit);
         return new JobHistory(
                 seen(job),
-                schedules.find(job),
+                schedules.find(job).map(schedule -> new MarkedGaps(this, requests).addTo(schedule, job)),
                 schedules.instances(job),
+                schedules.isPunctual(job),
                 find(job).map(JobEntry::forgottenThrough).orElseGet(() -> former.of(job.text())),
                 runs,
+                find(job).map(JobEntry::inProgress).orElseGet(List::of),
                 requests.attempts(runs),
                 find(job).flatMap(JobEntry::lastSuccess),
                 requests.waiting(job),
@@ -553,6 +556,17 @@ final class RunTable {
 
     boolean hasWaiting(JobName job) {
         return !requests.waiting(job).isEmpty();
+    }
+
+    /** Returns the jobs with a request, a retry or an abandoned run that waits; some of them more than once. */
+    List<JobName> awaited() {
+        var awaited = new ArrayList<>(requests.jobs());
+        for (JobEntry job : jobs.values()) {
+            if (job.hasRepeatable()) {
+                awaited.add(job.name());
+            }
+        }
+        return awaited;
     }
 
     private JobView seen(JobName job) {

@@ -8,6 +8,14 @@ import dev.synod.coordination.name.TopicName;
 /** The object whose changes a waiting request watches. */
 public sealed interface WatchKey extends Comparable<WatchKey> {
 
+    /**
+     * Each change of a run, each request, and the end of each pause is an event in this topic. A request that watches
+     * it is also checked when a session ends or gets a note, since that may concern the jobs of this session or others.
+     */
+    static WatchKey ofJobs() {
+        return new OfTopic(new TopicName("synod.runs"));
+    }
+
     record OfHold(LockName lock, HoldName hold) implements WatchKey {}
 
     /** A hold of several locks. */

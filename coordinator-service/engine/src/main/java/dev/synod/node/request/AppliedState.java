@@ -97,13 +97,16 @@ public final class AppliedState {
 
     /** Applies the next decree, and notes its changes for the waiting requests. Empty if it is no command. */
     public Optional<AppliedCommand> apply(NextDecree next) {
-        return apply(state, next, watches::onChange);
+        var command = apply(state, next, watches::onChange);
+        command.ifPresent(known -> watches.onCommand(known.envelope().command()));
+        return command;
     }
 
     /** Applies a command that is no decree, and notes its changes for the waiting requests. */
     public ApplyResult apply(Position position, CommandEnvelope envelope) {
         var result = envelope.applyTo(state, position);
         result.changes().forEach(watches::onChange);
+        watches.onCommand(envelope.command());
         return result;
     }
 

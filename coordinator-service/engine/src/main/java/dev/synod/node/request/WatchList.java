@@ -1,5 +1,6 @@
 package dev.synod.node.request;
 
+import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.Position;
 import dev.synod.node.port.Answer;
@@ -32,6 +33,8 @@ final class WatchList {
             return byPosition != 0 ? byPosition : Long.compare(number, other.number);
         }
     }
+
+    private static final WatchKey JOBS = WatchKey.ofJobs();
 
     /** No hash table: clients can give all their names one hash code. */
     private final SortedMap<WatchKey, Set<Watch>> watches = new TreeMap<>();
@@ -69,11 +72,18 @@ final class WatchList {
             case StateChange.PartitionsChanged(var group) -> changed.add(new WatchKey.OfPartitions(group));
             case StateChange.TopicGrew grown -> changed.add(new WatchKey.OfTopic(grown.topic()));
             case StateChange.SessionBegan began -> {} // no request watches these
-            case StateChange.SessionOver over -> {} // its holds and candidacies have their own changes
+            case StateChange.SessionOver over -> changed.add(JOBS); // its holds and candidacies have their own changes
             case StateChange.HoldWaits waits -> {}
             case StateChange.DelayBegan delay -> {}
             case StateChange.ManySettled settled -> changed.add(new WatchKey.OfMultiHold(settled.hold()));
             case StateChange.ManyWaits waits -> {}
+        }
+    }
+
+    /** Notes a command that is applied. A use of names tells no change: replicas of level 12 compare their number. */
+    void onCommand(Command command) {
+        if (command instanceof Command.UseNames) {
+            changed.add(JOBS);
         }
     }
 

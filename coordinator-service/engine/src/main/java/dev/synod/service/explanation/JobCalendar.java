@@ -31,6 +31,9 @@ public final class JobCalendar {
 
     private static final Duration DAY = Duration.ofDays(1);
 
+    /** How late a firing may be for {@link #recentWithoutRun}. */
+    private static final Duration HOUR = Duration.ofHours(1);
+
     /** A firing is missed if it is late by its period, but by no less and no more than these. */
     private static final Duration LEAST_GRACE = Duration.ofSeconds(5);
 
@@ -73,6 +76,10 @@ public final class JobCalendar {
 
     public JobHistory history() {
         return history;
+    }
+
+    public Instant now() {
+        return now;
     }
 
     public Optional<Timetable> timetable() {
@@ -153,7 +160,11 @@ public final class JobCalendar {
     }
 
     private Instant lastCall(Instant firing) {
-        return firing.plus(timetable.map(Timetable::leeway).orElse(Duration.ZERO));
+        return firing.plus(leeway());
+    }
+
+    private Duration leeway() {
+        return timetable.filter(any -> !history.isPunctual()).map(Timetable::leeway).orElse(Duration.ZERO);
     }
 
     /**
@@ -169,7 +180,7 @@ public final class JobCalendar {
     }
 
     private Instant newestLate(Timetable times) {
-        Instant called = now.minus(times.leeway());
+        Instant called = now.minus(leeway());
         Instant surely = called.minus(MOST_GRACE);
         var newest = times.newest(surely, called.minus(LEAST_GRACE), 1);
         if (newest.isEmpty()) {
@@ -180,16 +191,15 @@ public final class JobCalendar {
 
     /** Returns the missed firings of the last day that nobody has wanted so, the newest first. */
     public List<Instant> recentlyMissed() {
-        Duration leeway = timetable.map(Timetable::leeway).orElse(Duration.ZERO);
         Instant madeUpThrough = history.schedule()
                 .filter(schedule -> schedule.work() == ScheduleView.Work.ALL_THAT_IS_LEFT)
                 .flatMap(schedule -> history.job().newest())
                 .map(RunView::firing)
                 .orElse(Instant.MIN);
-        return missed(later(madeUpThrough, now.minus(DAY).minus(leeway)), now, RECENT).stream()
+        return missed(later(madeUpThrough, now.minus(DAY).minus(leeway())), now, RECENT).stream()
                 .filter(firing -> switch (cause(firing)) {
-                    case paused, still_running -> false;
-                    case no_instance, no_majority, not_claimed -> true;
+                    case paused, turned_off, still_running -> false;
+                    case no_instance, no_majority, not_claimed, schedule_changed -> true;
                 })
                 .toList();
     }
@@ -203,13 +213,14 @@ public final class JobCalendar {
                         cause(firing) != Firing.Cause.still_running || firing.plus(MOST_GRACE).isBefore(now));
     }
 
-    /** Returns the oldest firing after this time that is due and has no run, unless the job was paused then. */
+    /** Returns the oldest firing after this time that is due and has no run, unless it was paused or turned off. */
     public Optional<Instant> firstWithoutRun(Instant after) {
         if (timetable.isEmpty()) {
             return Optional.empty();
         }
         for (Instant firing = timetable.get().next(later(after, begin)); !firing.isAfter(now); ) {
-            Optional<Gap> pause = gap(firing).filter(gap -> gap.cause() == Cause.PAUSED);
+            Optional<Gap> pause =
+                    gap(firing).filter(gap -> gap.cause() == Cause.PAUSED || gap.cause() == Cause.TURNED_OFF);
             if (pause.isEmpty() && !runs.containsKey(firing)) {
                 return Optional.of(firing);
             }
@@ -218,10 +229,18 @@ public final class JobCalendar {
         return Optional.empty();
     }
 
-    /** Returns the newest firing that is due, if it has no run and the job was not paused then. */
+    /** Returns the newest firing that is due, if it has no run and was not paused or turned off. */
     public Optional<Instant> lastWithoutRun() {
         return timetable.flatMap(times -> times.newest(begin, now, 1).stream().findFirst())
                 .flatMap(last -> firstWithoutRun(last.minusNanos(1)));
+    }
+
+    /** Returns that firing if it is at most an hour late, and was not left out beside another run. */
+    public Optional<Instant> recentWithoutRun() {
+        return timetable.flatMap(times -> times.newest(later(begin, now.minus(HOUR).minusNanos(1)), now, 1).stream()
+                        .findFirst())
+                .flatMap(last -> firstWithoutRun(last.minusNanos(1)))
+                .filter(firing -> cause(firing) != Firing.Cause.still_running);
     }
 
     /** Returns why nobody has run a firing when it was due. */
@@ -230,6 +249,8 @@ public final class JobCalendar {
                 .filter(gap -> gap.cause() != Cause.NO_MAJORITY || inProgressAt(firing).isEmpty())
                 .map(gap -> switch (gap.cause()) {
                     case PAUSED -> Firing.Cause.paused;
+                    case TURNED_OFF -> Firing.Cause.turned_off;
+                    case SCHEDULE_CHANGED -> Firing.Cause.schedule_changed;
                     case NO_INSTANCE -> Firing.Cause.no_instance;
                     case NO_MAJORITY -> Firing.Cause.no_majority;
                 })
@@ -246,8 +267,9 @@ public final class JobCalendar {
     /** Returns an attempt that was in progress when the scheduler may have called for this firing. */
     Optional<RunView> inProgressAt(Instant firing) {
         Instant lastCall = lastCall(firing);
-        return Stream.concat(
-                        history.runs().stream(), history.attempts().stream().flatMap(run -> run.earlier().stream()))
+        var earlier = history.attempts().stream().flatMap(run -> run.earlier().stream());
+        return Stream.of(history.runs().stream(), earlier, history.inProgress().stream())
+                .flatMap(some -> some)
                 .filter(run -> !run.claimedAt().isAfter(lastCall) && run.endedAt().filter(firing::isAfter).isEmpty())
                 .findFirst();
     }

@@ -254,6 +254,14 @@ public final class JobReasons {
                 add("was-paused", "The job was paused" + time + pauseAt(due).map(by -> ", by " + by).orElse("") + ".");
                 yield "it was paused";
             }
+            case turned_off -> {
+                add("turned-off", "All instances with this job had its schedule turned off" + time + ".");
+                yield "its schedule was turned off";
+            }
+            case schedule_changed -> {
+                add("schedule-changed", "Instances with the earlier schedule were still in a session" + time + ".");
+                yield "a deployment changed its schedule";
+            }
             case no_instance -> {
                 reasons.add(new Reason(
                         "no-instance",

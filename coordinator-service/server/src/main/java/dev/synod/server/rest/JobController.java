@@ -1,5 +1,7 @@
 package dev.synod.server.rest;
 
+import dev.synod.api.AbortRequest;
+import dev.synod.api.AbortedCalls;
 import dev.synod.api.DueRuns;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Job;
@@ -16,6 +18,7 @@ import dev.synod.server.rest.http.RequestContexts;
 import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
+import dev.synod.service.HungCallService;
 import dev.synod.service.JobService;
 import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
@@ -26,16 +29,18 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** The endpoints that compare jobs with their schedules, and ask for runs. */
+/** The endpoints that compare jobs with their schedules, ask for runs, and abort them. */
 @Controller
 @RequestMapping("/v1/jobs")
 class JobController {
 
     private final JobService jobs;
+    private final HungCallService hung;
     private final RequestContexts contexts;
 
-    JobController(JobService jobs, RequestContexts contexts) {
+    JobController(JobService jobs, HungCallService hung, RequestContexts contexts) {
         this.jobs = jobs;
+        this.hung = hung;
         this.contexts = contexts;
     }
 
@@ -116,5 +121,17 @@ class JobController {
                 ApiParameter.AFTER_POSITION.in(request),
                 ApiParameter.WAIT.in(request));
         return jobs.due(job, poll, contexts.of(request));
+    }
+
+    @PostMapping(path = "/{job}/abort", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @RequiresRight(Operation.ABORT_JOBS)
+    @ApiOperation(
+            description = "Tells the instances to interrupt the claimed runs of a job, and its calls that are reported "
+                    + "as hung. A run fails when its thread has ended. With `force`, it fails at once and is not "
+                    + "retried, and the next run may begin beside that thread.",
+            body = AbortedCalls.class,
+            problems = {ProblemType.NOT_FOUND, ProblemType.NOT_UPGRADED, ProblemType.TOO_MANY_REQUESTS})
+    Result<AbortedCalls> abort(@PathVariable String job, @RequestBody AbortRequest body, RestRequest request) {
+        return hung.abort(job, body, request.caller().name(), contexts.of(request));
     }
 }

@@ -28,6 +28,7 @@ import dev.synod.server.rest.http.WaitingRequests;
 import dev.synod.server.security.ApiSecurityConfiguration;
 import dev.synod.service.ElectionService;
 import dev.synod.service.ExplanationService;
+import dev.synod.service.HungCallService;
 import dev.synod.service.JobService;
 import dev.synod.service.LockService;
 import dev.synod.service.NameService;
@@ -128,8 +129,13 @@ public class RestConfiguration {
     }
 
     @Bean
-    RunService runService(NodeClient node) {
-        return new RunService(node, InstantSource.system());
+    HungCallService hungCallService(NodeClient node, JobClock clock) {
+        return new HungCallService(node, clock);
+    }
+
+    @Bean
+    RunService runService(NodeClient node, JobClock clock) {
+        return new RunService(node, clock);
     }
 
     @Bean

@@ -1,11 +1,14 @@
 package dev.synod.server.rest;
 
 import dev.synod.api.EmptyRequest;
+import dev.synod.api.HungCallsRequest;
+import dev.synod.api.JobNews;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Session;
 import dev.synod.api.SessionPage;
 import dev.synod.api.UseNamesRequest;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -17,6 +20,8 @@ import dev.synod.server.rest.http.RestRequest;
 import dev.synod.server.security.Operation;
 import dev.synod.server.security.RequiresRight;
 import dev.synod.service.Deferred;
+import dev.synod.service.HungCallService;
+import dev.synod.service.JobService;
 import dev.synod.service.NameService;
 import dev.synod.service.Result;
 import dev.synod.service.SessionService;
@@ -26,6 +31,7 @@ import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 
@@ -36,9 +42,18 @@ class SessionController {
 
     private final SessionService sessions;
     private final NameService names;
+    private final JobService jobs;
+    private final HungCallService hung;
     private final RequestContexts contexts;
 
-    SessionController(SessionService sessions, NameService names, RequestContexts contexts) {
+    SessionController(
+            SessionService sessions,
+            NameService names,
+            JobService jobs,
+            HungCallService hung,
+            RequestContexts contexts) {
+        this.jobs = jobs;
+        this.hung = hung;
         this.sessions = sessions;
         this.names = names;
         this.contexts = contexts;
@@ -122,5 +137,37 @@ class SessionController {
             "Ends a session and releases everything it held. Succeeds also if the session is gone.", status = 204)
     Result<Result.Done> close(@PathVariable String session, RestRequest request) {
         return sessions.close(session, contexts.knowing(request));
+    }
+
+    @PostMapping(path = "/{session}/job-news", consumes = MediaTypes.JSON, produces = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.WAIT)
+    @RequiresRight(Operation.OPEN_SESSIONS)
+    @ApiOperation(
+            description = "Lists, for many jobs at once, the firings that a session should claim and the calls that it "
+                    + "should interrupt. With `wait`: as soon as one job has news after its `afterPosition`, or at the "
+                    + "end of that time. It changes nothing. A job that the caller may not run has no firings here.",
+            body = JobNews.class,
+            problems = {ProblemType.NO_SUCH_SESSION, ProblemType.SESSION_EXPIRED})
+    Result<JobNews> jobNews(@PathVariable String session, @RequestBody WatchJobsRequest body, RestRequest request) {
+        var watcher = new JobService.Watcher(
+                session, ApiParameter.WAIT.in(request), job -> request.caller().may(Operation.RUN_JOBS, job));
+        return jobs.news(watcher, body, contexts.of(request));
+    }
+
+    @PutMapping(path = "/{session}/hung-calls", consumes = MediaTypes.JSON)
+    @RequiresRight(value = Operation.OPEN_SESSIONS, forceable = true)
+    @ApiOperation(
+            description = "Replaces the list of a session's calls that take far too long. Each is a problem, and can "
+                    + "be aborted, until a later list lacks it or the session ends.",
+            status = 204,
+            problems = {
+                ProblemType.NOT_UPGRADED,
+                ProblemType.NO_SUCH_SESSION,
+                ProblemType.SESSION_EXPIRED,
+                ProblemType.TOO_MANY_REQUESTS
+            })
+    Result<Result.Done> reportHung(
+            @PathVariable String session, @RequestBody HungCallsRequest body, RestRequest request) {
+        return hung.report(session, body, contexts.of(request));
     }
 }

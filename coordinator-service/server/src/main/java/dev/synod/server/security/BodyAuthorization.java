@@ -1,11 +1,13 @@
 package dev.synod.server.security;
 
+import dev.synod.api.AbortRequest;
 import dev.synod.api.AddMemberRequest;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.EmptyRequest;
 import dev.synod.api.FoundRequest;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
@@ -16,6 +18,7 @@ import dev.synod.api.TransferLeadRequest;
 import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UpgradeRequest;
 import dev.synod.api.UseNamesRequest;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.event.BatchRequest;
 import dev.synod.api.event.CompareStampsRequest;
 import dev.synod.api.event.CursorRequest;
@@ -65,7 +68,8 @@ public final class BodyAuthorization {
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));
             case OutcomeRequest _, EmptyRequest _, CursorRequest _, CompareStampsRequest _, TransferLeadRequest _ -> {}
-            case StartRunRequest _ -> {}
+            case StartRunRequest _, AbortRequest _, HungCallsRequest _ -> {}
+            case WatchJobsRequest _ -> {} // its endpoint checks each job, so that one cannot fail the others
             case PauseRequest _, AddMemberRequest _, TransferPresidencyRequest _, FoundRequest _, UpgradeRequest _ -> {}
             default -> throw new IllegalStateException("unknown type of request body: " + body.getClass());
         }

@@ -23,6 +23,7 @@ public enum Operation {
     READ_JOBS(Resource.JOBS, "read"),
     DELETE_JOBS(Resource.JOBS, "delete"),
     PAUSE_JOBS(Resource.JOBS, "pause"),
+    ABORT_JOBS(Resource.JOBS, "abort"),
     READ_CLUSTER(Resource.CLUSTER, "read"),
     CHANGE_MEMBERS(Resource.CLUSTER, "members"),
     TRANSFER_PRESIDENCY(Resource.CLUSTER, "transfer"),

@@ -3,6 +3,7 @@ package dev.synod.server.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.AbortedCalls;
 import dev.synod.api.Candidate;
 import dev.synod.api.Cluster;
 import dev.synod.api.CommandAnswers;
@@ -14,6 +15,7 @@ import dev.synod.api.FinishedUpgrade;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
@@ -108,6 +110,8 @@ class OpenApiTest {
                     Job.class,
                     FiringPage.class,
                     DueRuns.class,
+                    JobNews.class,
+                    AbortedCalls.class,
                     RunRequest.class,
                     Vacancy.class,
                     JobPage.class,

@@ -39,7 +39,7 @@ public enum ApiParameter {
             Place.QUERY,
             "catchUp",
             "6h",
-            "Which firings without a run are due: `last`, or those within this time. Default: none."),
+            "Which firings without a run are due: `recent`, `last`, or those within this time. Default: none."),
     FENCING_TOKEN(Place.QUERY, "fencingToken", "1077", "The fencing token of the hold."),
     KEEP_FOR(
             Place.QUERY,

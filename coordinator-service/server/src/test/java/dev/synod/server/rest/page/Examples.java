@@ -1,5 +1,7 @@
 package dev.synod.server.rest.page;
 
+import dev.synod.api.AbortRequest;
+import dev.synod.api.AbortedCalls;
 import dev.synod.api.AddMemberRequest;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
@@ -18,7 +20,9 @@ import dev.synod.api.Firing;
 import dev.synod.api.FiringPage;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.JobNews;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
 import dev.synod.api.Lock;
@@ -47,6 +51,7 @@ import dev.synod.api.TransferPresidencyRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
 import dev.synod.api.Waits;
+import dev.synod.api.WatchJobsRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.api.clock.CausalStamp;
 import dev.synod.api.clock.LamportClock;
@@ -201,6 +206,19 @@ final class Examples {
             Map.entry(JobPage.class, new JobPage(List.of(JOB), Optional.empty())),
             Map.entry(FiringPage.class, new FiringPage(List.of(MISSED), Optional.empty())),
             Map.entry(DueRuns.class, new DueRuns(List.of(DUE), 1095)),
+            Map.entry(JobNews.class, new JobNews(List.of(new JobNews.OfJob(
+                    RUN.job(), List.of(DUE), List.of(new JobNews.Abort(1077, false, "anna")), 4_711)))),
+            Map.entry(WatchJobsRequest.class, new WatchJobsRequest(Optional.of(List.of(new WatchJobsRequest.Watch(
+                    Optional.of(RUN.job()), Optional.of("all"), Optional.of("recent"), Optional.of(0L)))))),
+            Map.entry(HungCallsRequest.class, new HungCallsRequest(Optional.of(List.of(new HungCallsRequest.Call(
+                    Optional.of("inbox"),
+                    Optional.of(7L),
+                    Optional.of("the call for the key acme"),
+                    Optional.of(600_000L),
+                    Optional.of(false)))))),
+            Map.entry(AbortRequest.class, new AbortRequest(Optional.of(false))),
+            Map.entry(AbortedCalls.class, new AbortedCalls(List.of(
+                    new AbortedCalls.Call(BILLING, 1077, "the run for " + AT)))),
             Map.entry(RunRequest.class, REQUEST),
             Map.entry(
                     StartRunRequest.class,

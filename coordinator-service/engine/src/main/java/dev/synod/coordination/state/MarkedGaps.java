@@ -1,0 +1,87 @@
+package dev.synod.coordination.state;
+
+import dev.synod.coordination.JobMarks;
+import dev.synod.coordination.NameUse;
+import dev.synod.coordination.RunView;
+import dev.synod.coordination.ScheduleView;
+import dev.synod.coordination.ScheduleView.Cause;
+import dev.synod.coordination.ScheduleView.Gap;
+import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.name.Position;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the times in which a job was turned off, or in which its schedule waited for the end of an earlier one. It only
+ * reads what {@link JobMarks} have left among the schedules.
+ */
+record MarkedGaps(RunTable runs, RunRequests requests) {
+
+    /** An instance declares its jobs when it has started. The deployment that turns one off has begun before. */
+    private static final Duration STARTING = Duration.ofMinutes(1);
+
+    /** Returns the schedule of a job with these gaps too. */
+    ScheduleView addTo(ScheduleView schedule, JobName job) {
+        if (schedule.text().isEmpty()) {
+            return schedule;
+        }
+        Optional<Gap> changed = mark(JobMarks.refused(job, schedule.text().get()))
+                .flatMap(mark -> lived(mark, lastRunBefore(schedule, job, mark.since()), schedule.since()))
+                .map(time -> new Gap(Cause.SCHEDULE_CHANGED, time.from(), schedule.since()));
+        var gaps = Stream.of(schedule.gaps().stream(), changed.stream(), turnedOff(job)).flatMap(some -> some).toList();
+        Instant since = changed.map(Gap::from).orElse(schedule.since());
+        return new ScheduleView(schedule.text(), schedule.position(), since, gaps, schedule.work());
+    }
+
+    private Optional<ScheduleView> mark(NameUse use) {
+        return Optional.ofNullable(runs.schedules().all().get(use.name()));
+    }
+
+    private Stream<Gap> turnedOff(JobName job) {
+        var own = Stream.ofNullable(runs.schedules().all().get(job.text())); // without the gaps of all jobs
+        return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> own
+                .flatMap(schedule -> schedule.gaps().stream())
+                .filter(gap -> gap.cause() == Cause.NO_INSTANCE)
+                .flatMap(gap -> lived(mark, gap.from(), gap.until()).stream()
+                        .map(time -> new Gap(
+                                Cause.TURNED_OFF, later(gap.from(), time.from().minus(STARTING)), time.until()))));
+    }
+
+    /** Returns the newest firing that has had a run before this schedule came into force, and at least a time. */
+    private Instant lastRunBefore(ScheduleView schedule, JobName job, Instant atLeast) {
+        return runs.find(job).stream()
+                .flatMap(entry -> entry.between(atLeast, schedule.since()).stream())
+                .filter(run -> schedule.position().isAfter(firstClaim(run)))
+                .map(RunView::firing)
+                .findFirst()
+                .orElse(atLeast);
+    }
+
+    private Position firstClaim(RunView run) {
+        return requests.attempts(run.job(), run.firing())
+                .flatMap(attempts -> attempts.earlier().stream().findFirst())
+                .orElse(run)
+                .claimed();
+    }
+
+    private record Time(Instant from, Instant until) {}
+
+    /** Returns from the first to the last moment between two times at which a session had this mark. */
+    private static Optional<Time> lived(ScheduleView mark, Instant after, Instant before) {
+        Instant from = later(after, mark.since());
+        Instant until = before;
+        for (Gap gap : mark.gaps()) {
+            from = !gap.from().isAfter(from) && gap.until().isAfter(from) ? gap.until() : from;
+        }
+        for (Gap gap : mark.gaps().reversed()) {
+            until = gap.from().isBefore(until) && !gap.until().isBefore(until) ? gap.from() : until;
+        }
+        return from.isBefore(until) ? Optional.of(new Time(from, until)) : Optional.empty();
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}
