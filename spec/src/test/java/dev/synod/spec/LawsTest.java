@@ -35,6 +35,8 @@ class LawsTest {
             "NOTHING_AFTER_THE_END");
     private static final List<String> REPEATED_RUNS =
             List.of("AGAIN_ONLY_ON_REQUEST", "SUCCESS_NEEDS_FORCE", "REQUEST_USED_ONCE", "RETRIES");
+    private static final List<String> DUE_WORK =
+            List.of("RUN_OR_SHOWN", "TRUE_CAUSE", "ONE_SUCCESS", "NOT_BESIDE_ITSELF", "ONLY_WHAT_IS_DUE");
     private static final List<String> NAMES = List.of("ONE_VALUE", "REFUSED_FOR_CAUSE");
     private static final List<String> FIRING_ROWS = List.of("ONE_COMMIT", "SUCCESS_IS_COMMITTED");
     private static final List<String> OUTBOX =
@@ -74,6 +76,7 @@ class LawsTest {
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
                         laws("RepeatedRuns", "MCRepeatedRuns", REPEATED_RUNS),
+                        laws("DueWork", "MCDueWork", DUE_WORK),
                         laws("Names", "MCNames", NAMES),
                         laws("FiringRows", "MCFiringRows", FIRING_ROWS),
                         laws("Outbox", "MCOutbox", OUTBOX),
@@ -105,6 +108,7 @@ class LawsTest {
                         MANY_LOCKS,
                         RUNS,
                         REPEATED_RUNS,
+                        DUE_WORK,
                         NAMES,
                         OUTBOX,
                         CLOCKS,

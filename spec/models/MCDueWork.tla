@@ -1,0 +1,4 @@
+------------------------------ MODULE MCDueWork ------------------------------
+(* DueWork as it is. Each configuration has a few kinds of faults. *)
+EXTENDS DueWork
+=============================================================================
