@@ -112,7 +112,6 @@ class JobsTest {
     void whatRunsOnceIsDoneByAnotherIfItsProcessDied(SynodControl synod) {
         try (var theirs = synod.otherRuns("seed", Instant.EPOCH)) {
             assertThat(theirs.fencingToken()).isPositive();
-            assertThat(jobs.once("seed", () -> work.called("early"))).isFalse();
         }
 
         assertThat(jobs.once("seed", () -> work.called("seed"))).isTrue();

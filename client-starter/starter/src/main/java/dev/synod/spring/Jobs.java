@@ -49,9 +49,10 @@ public interface Jobs {
     /**
      * Runs a task unless it has succeeded under this name, for example at the first start of a new release.
      *
-     * <p>If the task throws, or the caller's transaction does not commit, the next call runs it again, in any process.
-     * If its process dies before Synod has heard of the success, the next call after the end of that session does. The
-     * caller's transaction fails if the run is lost when its commit begins.
+     * <p>If another process or thread is running it, this call waits for the outcome, at most
+     * {@code synod.client.once-wait}. If the task throws, or the caller's transaction does not commit, a waiting or
+     * later call runs it again, in any process. If its process dies before Synod has heard of the success, that happens
+     * when its session has ended. The caller's transaction fails if the run is lost when its commit begins.
      *
      * <p>The run gives {@link Fenced} its token, as with {@link OncePerCluster}. For that of a lock which the task
      * acquires in code, use {@code CurrentLease.with}.
@@ -60,10 +61,9 @@ public interface Jobs {
      * each user or order.
      *
      * @param name a name in the namespace of the jobs
-     * @return true if the task ran in this call; false if it has succeeded before, or another call is running it now.
-     *     This call does not wait for that one
-     * @throws IllegalStateException if the task can neither run nor is known to have succeeded, for example because an
-     *     operator has deleted its job before that
+     * @return true if the task ran in this call; false if it has succeeded in another
+     * @throws IllegalStateException if the task can neither run nor is known to have succeeded: the wait is over, this
+     *     call is inside the task or the transaction that has its run, or an operator has deleted its job
      * @throws SynodException as {@link #runNow}, and if the cluster has no room for the name
      */
     boolean once(String name, Runnable task);

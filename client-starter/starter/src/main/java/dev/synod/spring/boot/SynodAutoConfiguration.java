@@ -11,6 +11,7 @@ import dev.synod.spring.Jobs;
 import dev.synod.spring.advisor.LifecycleAdvisor;
 import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.AnnotationTexts;
+import dev.synod.spring.aop.JobCommitAdvisor;
 import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.check.AnnotationValidator;
@@ -151,6 +152,12 @@ public final class SynodAutoConfiguration {
 
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static DefaultPointcutAdvisor synodJobCommitAdvisor() {
+            return JobCommitAdvisor.create();
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         @ConditionalOnClass(
                 name = {"jakarta.persistence.EntityManager", "org.springframework.orm.jpa.EntityManagerHolder"})
         static BeanPostProcessor synodCacheBypass() {
@@ -197,8 +204,8 @@ public final class SynodAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        Jobs synodJobs(SynodAdvisors advice) {
-            return new JobRunner(advice.jobs());
+        Jobs synodJobs(SynodAdvisors advice, SynodProperties settings) {
+            return new JobRunner(advice.jobs(), settings.onceWait());
         }
 
         @Bean

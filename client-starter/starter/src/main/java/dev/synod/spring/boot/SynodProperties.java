@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -37,6 +38,8 @@ import org.springframework.core.env.Environment;
  *     has said who leads. After that time they are skipped. Partitioned methods wait as long for their keys.
  * @param drainTimeout How long a shutdown waits for running calls: first for leader-only methods, then for calls under
  *     locks and for scheduled runs. Calls that take longer keep their locks and leads until they or the JVM end.
+ * @param onceWait How long Jobs.once waits for the outcome of another call that runs the task. If not set: a minute
+ *     longer than the ttl, so that it outlasts the session of an instance that has died.
  * @param namespace Prefix for the names of this application's jobs, elections and ShedLock locks. Set or change it only
  *     while no instance runs without it. Other locks, topics and listeners keep their names.
  * @param sharedNames Jobs, elections and ShedLock names that other applications may use too; * stands for any text.
@@ -57,6 +60,7 @@ public record SynodProperties(
         @Nullable String sslBundle,
         @DefaultValue("10s") Duration leaderWait,
         @DefaultValue("10s") Duration drainTimeout,
+        Duration onceWait,
         @Nullable String namespace,
         @DefaultValue List<String> sharedNames,
         @DefaultValue("several") Instances instances) {
@@ -102,9 +106,11 @@ public record SynodProperties(
                     "Use letters, digits and . _ : - only, at most 200. Begin with a letter or a digit, but not with "
                             + "'synod.'.");
         }
-        if (startTimeout.isNegative() || leaderWait.isNegative() || drainTimeout.isNegative()) {
+        onceWait = Timers.finite(Objects.requireNonNullElse(onceWait, ttl.plusMinutes(1)));
+        if (Stream.of(startTimeout, leaderWait, drainTimeout, onceWait).anyMatch(Duration::isNegative)) {
             throw new InvalidSettingException(
-                    "synod.client.start-timeout, synod.client.leader-wait or synod.client.drain-timeout is negative",
+                    "synod.client.start-timeout, synod.client.leader-wait, synod.client.drain-timeout or"
+                            + " synod.client.once-wait is negative",
                     "Set it to 0s or more.");
         }
         if (token != null && tokenFile != null) {

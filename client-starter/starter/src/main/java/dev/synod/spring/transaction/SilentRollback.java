@@ -24,6 +24,13 @@ final class SilentRollback {
         return () -> !aborted.stream().allMatch(SilentRollback::isAborted);
     }
 
+    /** Whether a transaction of this thread can only be rolled back. */
+    static boolean isAhead() {
+        return JdbcTransactions.holders().stream()
+                .flatMap(holder -> ofPostgres(holder).stream())
+                .anyMatch(SilentRollback::isAborted);
+    }
+
     /** Whether it is a transaction of PostgreSQL that has made no statement yet, or can make no more. */
     static boolean isIdleOrAborted(ConnectionHolder holder) {
         return ofPostgres(holder).filter(it -> it.getTransactionState() != TransactionState.OPEN).isPresent();

@@ -3,6 +3,7 @@ package dev.synod.spring.transaction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -71,6 +72,17 @@ public final class TransactionEnd {
             check.run();
         } else {
             report.run();
+        }
+    }
+
+    /**
+     * Makes this thread's transaction, if it has one, either commit or fail with an exception: now, or at its commit.
+     *
+     * @param job for the exception's text
+     */
+    public static void requireCommit(Supplier<String> job) {
+        if (isPending()) {
+            RequiredCommit.of(job.get());
         }
     }
 

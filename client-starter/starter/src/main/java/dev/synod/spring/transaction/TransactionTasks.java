@@ -26,7 +26,7 @@ final class TransactionTasks implements TransactionSynchronization, PriorityOrde
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionEnd.class);
 
-    private static final boolean HAS_POSTGRESQL = Stream.of(
+    static final boolean HAS_POSTGRESQL = Stream.of(
                     "org.springframework.jdbc.datasource.ConnectionHolder", "org.postgresql.core.TransactionState")
             .allMatch(type -> ClassUtils.isPresent(type, TransactionTasks.class.getClassLoader()));
 

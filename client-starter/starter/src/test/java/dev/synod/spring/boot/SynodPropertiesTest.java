@@ -29,7 +29,7 @@ class SynodPropertiesTest {
         var second = Duration.ofSeconds(1);
         return new SynodProperties(
                 SynodProperties.Mode.SIDECAR, List.of(endpoints), process, second, StartPolicy.LAZY, second, null, null,
-                null, second, second, null, List.of(),
+                null, second, second, second, null, List.of(),
                 SynodProperties.Instances.SEVERAL);
     }
 
@@ -75,10 +75,11 @@ class SynodPropertiesTest {
         var endless = Duration.ofDays(999_999);
         var settings = new SynodProperties(
                 SynodProperties.Mode.SIDECAR, List.of("http://localhost"), null, Duration.ofSeconds(1),
-                StartPolicy.WAIT, endless, null, null, null, endless, endless, null, List.of(),
+                StartPolicy.WAIT, endless, null, null, null, endless, endless, endless, null, List.of(),
                 SynodProperties.Instances.SEVERAL);
 
-        assertThat(List.of(settings.startTimeout(), settings.leaderWait(), settings.drainTimeout()))
+        assertThat(List.of(
+                        settings.startTimeout(), settings.leaderWait(), settings.drainTimeout(), settings.onceWait()))
                 .allSatisfy(wait -> assertThat(wait.toNanos()).isGreaterThan(Duration.ofDays(3650).toNanos()));
     }
 
