@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Runs the tasks of {@link dev.synod.spring.Jobs#once}. Each is a job with one firing. */
 final class OnceTasks {
 
-    private static final Instant FIRING = Instant.EPOCH;
+    private static final Instant FIRING = Instant.ofEpochMilli(0);
 
     /** A waiting call claims again, since reading the run would need a further right. */
     private static final Duration PAUSE = Duration.ofMillis(500);
