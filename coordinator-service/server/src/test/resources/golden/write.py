@@ -2,6 +2,7 @@
 """Lets an earlier build write the files beside this script, with real nodes on loopback.
 
     write.py 0.1.0 OPTIONS POSTGRES_PORT    the directory 0.1.0, by commit 3adba58f
+    write.py 0.2.0 OPTIONS                  the directory 0.2.0, by commit c9803e66
     write.py d9be332 JAR                    the directory d9be332, by that commit
 
 OPTIONS is coordinator-service/server/target/application/options of that build. PostgreSQL needs an empty database
@@ -25,7 +26,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 OUT = Path(__file__).parent / sys.argv[1]
-IS_RELEASE = OUT.name == "0.1.0"
+IS_RELEASE = OUT.name != "d9be332"
 PROGRAM = ["@" + sys.argv[2]] if IS_RELEASE else ["-jar", sys.argv[2]]
 HOME = Path(tempfile.mkdtemp())
 FIRST, SECOND, THIRD = (f"2026-01-01T0{hour}:00:00Z" for hour in (1, 2, 3))
@@ -273,6 +274,31 @@ def database(port):
     (OUT / "database.sql").write_text("\n".join(lines) + "\n")
 
 
+def level_12():
+    """One node with a snapshot and a journal after it. Its jobs have schedules, a retry and a request."""
+    node = Node("node-1", *with_callers()).start().ready()
+    shop = story(node)
+    uses = [{"kind": "job", "name": "billing", "value": "shop"},
+            {"kind": "schedule", "name": "billing", "value": "cron 0 0 * 1 1 * in Europe/Berlin"},
+            {"kind": "schedule", "name": "settlement", "value": "every PT1H"},
+            {"kind": "cumulative", "name": "settlement", "value": "-"}]
+    node.ask("POST", f"sessions/{shop['session']}/names", {"uses": uses})
+    for election in ("tenants:partitions", "tenants:partitions:acme", "tenants:partitions:globex"):
+        node.ask("PUT", f"elections/{election}/candidates/shop", shop)
+    while not any(node.data.glob("snapshots/*.snapshot")):
+        publish(node, shop, "ballast", "large", "x" * 200_000)
+        node.ask("DELETE", "topics/ballast")
+    run = node.ask("PUT", f"jobs/settlement/runs/{FIRST}", shop | {"runner": "shop"})
+    node.ask("POST", f"jobs/settlement/runs/{FIRST}/outcome",
+             {"fencingToken": run["fencingToken"], "outcome": "failed", "retries": 3, "retryPause": "1h"})
+    node.ask("POST", "jobs/billing/run-requests", {"firing": SECOND})
+    node.backup("backup")
+    # The list of jobs depends on the time at which it is asked for.
+    node.answers("answers", [path for path in STORY if path != "jobs"] + ["jobs/settlement/runs", "partitions/tenants"])
+    node.kill()
+    store("directory", node)
+
+
 def early():
     """A crowd of publishers gives one session a longer context than later builds would store."""
     node = Node("early").start().ready()
@@ -302,7 +328,9 @@ def early():
 
 try:
     OUT.mkdir(exist_ok=True)
-    if IS_RELEASE:
+    if OUT.name == "0.2.0":
+        level_12()
+    elif IS_RELEASE:
         backups()
         founding()
         database(sys.argv[3])

@@ -3,6 +3,7 @@ package dev.synod.sharedlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.Answer;
@@ -101,6 +102,21 @@ class LogUpgradeTest extends ReplicaFixture {
         writeRows(one, 1);
 
         assertThat(log.read(log.lastRow(), 1).getFirst().digest()).isEqualTo(-6451677904064333841L);
+    }
+
+    /** The digest has these names. A new outcome needs a new level, and none of these may be renamed. */
+    @Test
+    void theOutcomesOfLevel12KeepTheirNames() {
+        var names = """
+                SessionOpened Done Held Waits LockUnavailable Conflict HoldReleased NoSuchSession SessionEnded
+                SessionOfBackup SessionForgotten NotOwner StaleToken KeyReused QuotaReached Entered NoSuchCandidate
+                Transferred ManyHeld ManyWaits LocksUnavailable RunFound AlreadyClaimed JobPaused RunRequested
+                NoSuchRun NameInUse Published NoSuchEvent InvalidContext KeyForgotten BacklogFull BatchStored
+                PublishedBefore NumberReused NumberPassed TopicFull CursorStands NoSuchCursor BeyondLast""";
+
+        assertThat(Outcome.class.getPermittedSubclasses())
+                .extracting(Class::getSimpleName)
+                .contains(names.split("\\s"));
     }
 
     @Test

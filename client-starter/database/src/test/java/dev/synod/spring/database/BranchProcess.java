@@ -111,7 +111,7 @@ final class BranchProcess implements AutoCloseable {
         }
     }
 
-    private static void credit(Teller teller) {
+    static void credit(Teller teller) {
         while (true) {
             try {
                 teller.credit();

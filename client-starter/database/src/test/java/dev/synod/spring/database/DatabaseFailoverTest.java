@@ -35,8 +35,7 @@ class DatabaseFailoverTest {
         try (var primary = new OwnPostgres(directory.resolve("primary")).start();
                 var standby = primary.standbyIn(directory.resolve("standby"))) {
             assertThatThrownBy(() -> Branch.start(standby.url(), List.of())).hasStackTraceContaining("is a standby");
-            var url = primary.url().replace(primary.address(), primary.address() + "," + standby.address())
-                    + "&targetServerType=primary";
+            var url = ofEither(primary, standby);
             // So long that only the lost commits can end the old holder's session.
             try (var one = Branch.start(url, List.of(), "synod.client.ttl=1h");
                     var other = Branch.start(url, List.of())) {
@@ -62,6 +61,35 @@ class DatabaseFailoverTest {
                 Eventually.holds("it locks again", () -> one.locks().tryAcquire("account", WAIT).isPresent());
             }
         }
+    }
+
+    @Test
+    void firingsWhoseCommitsAreLostRunAgain(@TempDir Path directory) throws IOException {
+        try (var primary = new OwnPostgres(directory.resolve("primary")).start();
+                var standby = primary.standbyIn(directory.resolve("standby"))) {
+            var books = Depot.books(primary.url());
+            var runs = "select count(*) from done where job = 'fenced'";
+            var branch = Branch.start(ofEither(primary, standby), List.of(Depot.class), "synod.client.process=depot");
+            try (branch) {
+                Eventually.holds("it runs", () -> number(books, runs) > 0);
+                stopReplication(primary, standby);
+                long replicated = number(books, runs);
+                Eventually.holds("more have run", () -> number(books, runs) >= replicated + 5);
+
+                primary.stop();
+                var promoted = Databases.jdbc(standby.url());
+                promoted.execute("select pg_promote()");
+
+                Eventually.holds("it goes on", () -> number(promoted, runs) >= replicated + 10);
+                Eventually.holds("none is missing", () -> Depot.hasNoGap(promoted, "fenced"));
+                assertThat(Depot.firings(promoted, "fenced")).doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    private static String ofEither(OwnPostgres primary, OwnPostgres standby) {
+        return primary.url().replace(primary.address(), primary.address() + "," + standby.address())
+                + "&targetServerType=primary";
     }
 
     private static void stopReplication(OwnPostgres primary, OwnPostgres standby) {

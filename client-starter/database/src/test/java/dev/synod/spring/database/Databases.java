@@ -1,5 +1,8 @@
 package dev.synod.spring.database;
 
+import dev.synod.sharedlog.ReplicaListener;
+import dev.synod.sharedlog.ReplicaLoop;
+import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.spring.fence.MariaDb;
@@ -44,6 +47,13 @@ final class Databases {
     static JdbcLogStore store(String url) {
         return new JdbcLogStore(
                 new LogDatabase(() -> DriverManager.getConnection(url), Optional.empty(), Duration.ofSeconds(20)));
+    }
+
+    /** The feature level of the log. */
+    static int level(String url) {
+        try (var loop = ReplicaLoop.start(ReplicaSettings.STANDARD, () -> store(url), ReplicaListener.NONE)) {
+            return loop.replica().started().join().level();
+        }
     }
 
     static long number(JdbcTemplate jdbc, String query) {

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class EarlierBuilds {
 
     static final Path OF_RELEASE = Path.of("src/test/resources/golden/0.1.0");
+    static final Path OF_LEVEL_12 = OF_RELEASE.resolveSibling("0.2.0");
     static final Path OF_EARLY_BUILD = OF_RELEASE.resolveSibling("d9be332");
 
     /** The id of the cluster that wrote them. */

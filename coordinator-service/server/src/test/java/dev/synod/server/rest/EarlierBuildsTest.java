@@ -2,10 +2,12 @@ package dev.synod.server.rest;
 
 import static dev.synod.server.rest.EarlierBuilds.CLUSTER;
 import static dev.synod.server.rest.EarlierBuilds.OF_EARLY_BUILD;
+import static dev.synod.server.rest.EarlierBuilds.OF_LEVEL_12;
 import static dev.synod.server.rest.EarlierBuilds.OF_RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.coordination.name.JobName;
 import dev.synod.node.Node;
 import dev.synod.node.NodeLoop;
 import dev.synod.node.port.Transport;
@@ -80,6 +82,15 @@ class EarlierBuildsTest {
         }
     }
 
+    private static void assertSnapshot(Node node, Path stored) {
+        var made = node.snapshot();
+        Eventually.await("a snapshot", () -> {
+            node.turn();
+            return made.isDone();
+        });
+        assertThat(stored).hasBinaryContent(made.join().bytes());
+    }
+
     private void restore(Path backup) throws Exception {
         var data = directory.resolve("restored-1");
         new SnapshotRestore().restore(new SnapshotTools.Wanted(backup, data, CLUSTER, 1, "1=a:7172", 0));
@@ -93,14 +104,7 @@ class EarlierBuildsTest {
         EarlierBuilds.unpack(OF_RELEASE.resolve(name + ".zip"), directory);
         open("node-", 2, 3, 4);
 
-        nodes.forEach((id, node) -> {
-            var made = node.snapshot();
-            Eventually.await("a snapshot", () -> {
-                node.turn();
-                return made.isDone();
-            });
-            assertThat(OF_RELEASE.resolve(name + "-node-" + id + ".snapshot")).hasBinaryContent(made.join().bytes());
-        });
+        nodes.forEach((id, node) -> assertSnapshot(node, OF_RELEASE.resolve(name + "-node-" + id + ".snapshot")));
         assertEachAnswers(OF_RELEASE.resolve(name + ".json"));
     }
 
@@ -125,6 +129,27 @@ class EarlierBuildsTest {
         assertThat(backup).hasBinaryContent(SnapshotCodec.encode(contents));
         restore(backup);
         assertEachAnswers(OF_RELEASE.resolve("state-" + version + ".json"));
+    }
+
+    /** The backup was taken after the journal's last decree. */
+    @Test
+    void aNodeOfLevel12GoesOnFromTheSameState() throws Exception {
+        EarlierBuilds.unpack(OF_LEVEL_12.resolve("directory.zip"), directory);
+        open("node-", 1);
+
+        nodes.values().forEach(node -> assertSnapshot(node, OF_LEVEL_12.resolve("backup.snapshot")));
+        assertEachAnswers(OF_LEVEL_12.resolve("answers.json"));
+    }
+
+    @Test
+    void aBackupOfLevel12KeepsItsBytesAndIsRestored() throws Exception {
+        var backup = OF_LEVEL_12.resolve("backup.snapshot");
+        var contents = SnapshotCodec.decode(Files.readAllBytes(backup));
+
+        assertThat(contents.state().hasWaitingRun(new JobName("settlement"))).isTrue();
+        assertThat(backup).hasBinaryContent(SnapshotCodec.encode(contents));
+        restore(backup);
+        assertEachAnswers(OF_LEVEL_12.resolve("answers.json"));
     }
 
     @Test
