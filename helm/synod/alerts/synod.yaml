@@ -150,6 +150,16 @@ groups:
           description: >-
             synod why job {{ $labels.name }} shows the error. When its cause is gone, repeat the firing with synod jobs
             run --firing.
+      - alert: SynodJobHung
+        expr: min by (namespace, job, name) (synod_job_hung_calls) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: A call of job {{ $labels.name }} takes far longer than usual.
+          description: >-
+            synod why job {{ $labels.name }} names its instance, and a thread dump of that shows what it waits for.
+            synod jobs abort {{ $labels.name }} interrupts it.
       - alert: SynodLockWaitLong
         expr: min by (namespace, job) (synod_locks_longest_wait_seconds) > 300
         for: 1m

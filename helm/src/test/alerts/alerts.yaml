@@ -147,6 +147,16 @@ tests:
       - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
         eval_time: 3m
         exp_samples: [{labels: '{alertname="SynodJobFailed", name="settlement"}', value: 1}]
+  - name: SynodJobHung
+    interval: 30s
+    input_series:
+      - {series: 'synod_job_hung_calls{job="synod", instance="a", name="settlement"}', values: 0x3 1x10}
+      - {series: 'synod_job_hung_calls{job="synod", instance="a", name="mail"}', values: 0x3 1 0x9}
+    promql_expr_test:
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: 2m30s}
+      - expr: count by (alertname, name) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="SynodJobHung", name="settlement"}', value: 1}]
   - name: SynodLockWaitLong
     interval: 30s
     input_series:

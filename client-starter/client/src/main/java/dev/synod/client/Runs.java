@@ -141,7 +141,7 @@ public interface Runs {
      */
     record JobOptions(String job, Optional<String> schedule, Optional<String> catchUp) {}
 
-    /** @param position that of the job's last news, or 0 */
+    /** A job whose news this process waits for, after the position of its last news, or after 0. */
     record Watch(JobOptions job, Role role, long position) {}
 
     /** What this process does for a job. It hears aborts in each role. */
@@ -165,7 +165,7 @@ public interface Runs {
      */
     record News(String job, List<DueRun> runs, List<Abort> aborts, long position) {}
 
-    /** @param call the fencing token of a run, or the id of a reported {@link HungCall} */
+    /** An operator's demand to end a call, by the fencing token of its run or the id of its {@link HungCall}. */
     record Abort(long call, boolean force, String by) {}
 
     /**

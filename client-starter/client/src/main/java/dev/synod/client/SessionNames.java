@@ -180,7 +180,9 @@ public final class SessionNames {
                 .flatMap(this::declarations)
                 .toList();
         declareMissing(active, declarations);
-        return declarations.stream().noneMatch(use -> use.kind() == Kind.SCHEDULE && isMissing(use, active));
+        synchronized (this) {
+            return declarations.stream().noneMatch(use -> status(use).flatMap(Status::refusal).isPresent());
+        }
     }
 
     private Stream<Use> declarations(Runs.Watch watch) {

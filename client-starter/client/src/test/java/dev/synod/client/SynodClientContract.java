@@ -9,6 +9,7 @@ import dev.synod.api.Election;
 import dev.synod.api.Firing;
 import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -19,6 +20,7 @@ import dev.synod.api.Session;
 import dev.synod.api.StartRunRequest;
 import dev.synod.api.UseNamesRequest;
 import dev.synod.api.Vacancy;
+import dev.synod.api.WatchJobsRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -407,6 +409,25 @@ public abstract class SynodClientContract extends EventsContract {
                     .containsExactly(new Firing(
                             FIRING, Firing.State.claimed, Optional.of(again), List.of(failed), Optional.empty(),
                             Optional.empty(), Optional.of(request)));
+        }
+
+        @Test
+        void aSessionHearsOfItsJobsInOneRequestAndReportsHungCalls() {
+            var a = session("a");
+            var abandoned = finish(claim(a).fencingToken(), "abandoned");
+            var call = new HungCallsRequest.Call(
+                    Optional.of(job), Optional.of(7L), Optional.of("a call"), Optional.of(1L), Optional.empty());
+            client().reportHung(a, new HungCallsRequest(Optional.of(List.of(call))));
+
+            var news = client().jobNews(a, watch(0), Duration.ofSeconds(30)).jobs().get(0);
+
+            assertThat(news.runs()).map(DueRun::run).containsExactly(Optional.of(abandoned));
+            assertThat(client().jobNews(a, watch(news.position()), Duration.ZERO).jobs()).isEmpty();
+        }
+
+        private WatchJobsRequest watch(long position) {
+            return new WatchJobsRequest(Optional.of(List.of(new WatchJobsRequest.Watch(
+                    Optional.of(job), Optional.empty(), Optional.of("recent"), Optional.of(position)))));
         }
 
         @Test

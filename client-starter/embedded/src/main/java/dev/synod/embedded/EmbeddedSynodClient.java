@@ -127,9 +127,10 @@ public final class EmbeddedSynodClient implements SynodClient {
         locks = new LockService(node);
         elections = new ElectionService(node);
         partitions = new PartitionService(node);
-        runs = new RunService(node, connection::wall);
-        jobs = new JobService(node, new JobClock(connection::wall, text -> CronExpression.parse(text)::next));
-        hungCalls = new HungCallService(node, connection::wall);
+        var clock = node.clock(connection::wall);
+        runs = new RunService(node, clock);
+        jobs = new JobService(node, new JobClock(clock, text -> CronExpression.parse(text)::next));
+        hungCalls = new HungCallService(node, clock);
         events = new EventService(node, new ParsedEventJson(), Optional.empty());
     }
 

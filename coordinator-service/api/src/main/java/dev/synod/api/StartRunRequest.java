@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The request that one instance runs a job now, or runs one of its firings again.
  *
- * @param firing an instant in UTC: a firing that has a stored run, or that is in the job's schedule; default now
+ * @param firing a time with its offset: a firing that has a stored run, or that is in the job's schedule; default now
  * @param force true also repeats a firing that has succeeded, and runs one of an earlier schedule; default false
  * @param reason text for people, at most 256 characters
  */

@@ -22,8 +22,8 @@ record DueFacts(JobHistory history, List<RunView> abandoned, List<RunView> reque
     private static final int MOST_ABANDONED = 100;
 
     /** Runs on the node's event loop. */
-    static DueFacts of(CoordinationState state, JobName job, Optional<CatchUp> catchUp) {
-        var history = state.history(job, Optional.empty(), catchUp.map(CatchUp::runs).orElse(0));
+    static DueFacts of(CoordinationState state, JobName job, Optional<CatchUpRule> catchUp) {
+        var history = state.history(job, Optional.empty(), catchUp.map(CatchUpRule::runs).orElse(0));
         return new DueFacts(
                 history,
                 state.repeatableRuns(job, MOST_ABANDONED),

@@ -1,9 +1,8 @@
 package dev.synod.service;
 
+import dev.synod.api.InstantText;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.TopicName;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
@@ -48,17 +47,9 @@ public record EventsRequest(
                 type,
                 key,
                 process,
-                from.flatMap(text -> fields.read("from", text, EventsRequest::instant)),
-                until.flatMap(text -> fields.read("until", text, EventsRequest::instant)),
+                from.flatMap(text -> fields.read("from", text, InstantText::parse)),
+                until.flatMap(text -> fields.read("until", text, InstantText::parse)),
                 Optional.empty());
         return name.map(its -> new EventSelection(its, sequence, most, filter, known));
-    }
-
-    private static Instant instant(String text) {
-        try {
-            return Instant.parse(text);
-        } catch (DateTimeParseException unreadable) {
-            throw new IllegalArgumentException("must be an instant in UTC, such as 2026-01-01T12:00:00Z", unreadable);
-        }
     }
 }

@@ -8,7 +8,6 @@ import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.JobName;
-import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.service.RequestContext.Consistency;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Calls that take far too long: instances report them, and operators abort them. */
@@ -84,7 +84,8 @@ public final class HungCallService {
                 Consistency.LINEARIZABLE,
                 state -> Running.of(state, name.orElseThrow()),
                 (running, position) -> running.exists()
-                        ? abort(running, body.force().orElse(false), by, request.ofService(), position)
+                        ? abort(running, body.force().orElse(false), by, request.ofService()).orElseGet(() ->
+                                new Result.Ok<>(new AbortedCalls(List.of()), position))
                         : new Result.Failed<>(Problems.noSuchJob(), position),
                 request);
     }
@@ -109,7 +110,8 @@ public final class HungCallService {
         }
     }
 
-    private Result<AbortedCalls> abort(Running running, boolean force, String by, RequestContext own, Position read) {
+    /** Returns empty if nothing runs. */
+    private Optional<Result<AbortedCalls>> abort(Running running, boolean force, String by, RequestContext own) {
         JobName job = running.history().name();
         var calls = running.calls();
         var bySession = new LinkedHashMap<SessionId, List<SessionNotes.Abort>>();
@@ -123,14 +125,12 @@ public final class HungCallService {
         var detail = Optional.of("aborted with force by " + by);
         running.history().inProgress().stream().filter(run -> force).forEach(run ->
                 commands.add(new Command.FinishRun(job, run.firing(), run.token(), RunView.Verdict.FAILED, detail)));
-        Result<AbortedCalls> result = new Result.Ok<>(new AbortedCalls(calls), read);
-        for (int i = 0; i < commands.size() && result instanceof Result.Ok; i++) {
-            // Each other refusal says that the call has ended meanwhile. Force frees a run also if memory is full.
-            result = node.command(
-                    commands.get(i),
-                    outcome -> Optional.of(new AbortedCalls(calls))
-                            .filter(any -> force || !(outcome instanceof Outcome.QuotaReached)),
-                    own);
+        // Each other refusal says that the call has ended meanwhile. Force frees a run also if memory is full.
+        Function<Outcome, Optional<AbortedCalls>> answer = outcome ->
+                Optional.of(new AbortedCalls(calls)).filter(any -> force || !(outcome instanceof Outcome.QuotaReached));
+        Optional<Result<AbortedCalls>> result = Optional.empty();
+        for (int i = 0; i < commands.size() && result.filter(Result.Failed.class::isInstance).isEmpty(); i++) {
+            result = Optional.of(node.command(commands.get(i), answer, own));
         }
         return result;
     }

@@ -231,7 +231,7 @@ public final class JobService {
     public Result<DueRuns> due(String job, Poll poll, RequestContext request) {
         var fields = new RequestValidation();
         var read = fields.read("job", job, JobName::new);
-        var catchUp = poll.catchUp().flatMap(text -> fields.read("catchUp", text, CatchUp::parse));
+        var catchUp = poll.catchUp().flatMap(text -> fields.read("catchUp", text, CatchUpRule::parse));
         var after = fields.number("afterPosition", poll.afterPosition(), 0).map(Position::new).orElse(Position.ZERO);
         var wait = fields.duration("wait", poll.waitAtMost(), DurationLimits.WAIT);
         var consistency = request.consistency(fields);
@@ -256,7 +256,7 @@ public final class JobService {
                 request);
     }
 
-    private DueRuns due(DueFacts facts, Optional<CatchUp> catchUp) {
+    private DueRuns due(DueFacts facts, Optional<CatchUpRule> catchUp) {
         var missed = catchUp.flatMap(which -> which.next().apply(clock.calendar(facts.history())));
         return new DueRuns(facts.due(missed, clock.instant()), facts.history().changed().number());
     }

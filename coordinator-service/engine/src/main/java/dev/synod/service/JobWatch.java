@@ -99,14 +99,17 @@ final class JobWatch {
     /** Runs on the node's event loop. */
     private Stream<JobName> changed(CoordinationState state, List<JobName> lively) {
         return Stream.concat(lively.stream(), state.jobsWithWaitingRuns().stream())
-                .filter(job -> seen.get(job) instanceof WatchedJob.Seen last
-                        && !last.changed().equals(state.historyChanged(job)));
+                .filter(job -> last(job).filter(was -> !was.changed().equals(state.historyChanged(job))).isPresent());
+    }
+
+    private Optional<WatchedJob.Seen> last(JobName job) {
+        return Optional.ofNullable(seen.get(job));
     }
 
     private Result<JobNews> look(Consistency consistency, RequestContext request) {
         Instant now = clock.instant();
         var timed = jobs.keySet().stream()
-                .filter(job -> !(seen.get(job) instanceof WatchedJob.Seen last && last.until().isAfter(now)))
+                .filter(job -> last(job).filter(was -> was.until().isAfter(now)).isEmpty())
                 .toList();
         var lively = lively();
         return node.show(consistency, state -> facts(state, timed, lively), this::evaluate, request);

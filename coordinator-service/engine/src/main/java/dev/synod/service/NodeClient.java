@@ -17,6 +17,7 @@ import dev.synod.node.port.WatchKey;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestWaiter.Waited;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -283,6 +284,11 @@ public final class NodeClient {
                     "This instance did not reach the position in Synod-After in time. Try again, or another one.");
         };
         return result.knowing(request.known());
+    }
+
+    /** Returns the cluster's clock: the database's if one orders the commands, and else that of this machine. */
+    public InstantSource clock(InstantSource machine) {
+        return () -> coordinator.databaseTime().orElseGet(machine::instant);
     }
 
     /** Where the cluster began, as far as this node knows. */

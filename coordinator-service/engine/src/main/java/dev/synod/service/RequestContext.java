@@ -29,7 +29,7 @@ public record RequestContext(
         return new RequestContext(known, consistency, waiter, readable, requester);
     }
 
-    /** Returns a copy for a command that the service sends by itself, in whoever's session. */
+    /** Returns a copy for a command that the service sends by itself, in the session of any caller. */
     RequestContext ofService() {
         return new RequestContext(CausalContext.EMPTY, consistency, waiter, topics, Optional.empty());
     }

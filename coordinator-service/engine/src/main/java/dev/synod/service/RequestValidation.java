@@ -2,6 +2,7 @@ package dev.synod.service;
 
 import dev.synod.api.DurationText;
 import dev.synod.api.HoldRequest;
+import dev.synod.api.InstantText;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.Problem.FieldError;
 import dev.synod.api.SessionInRequest;
@@ -13,7 +14,6 @@ import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.service.RequestValidation.DurationLimits;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -290,16 +290,12 @@ public final class RequestValidation {
         return key;
     }
 
-    /** @throws IllegalArgumentException if the text is not an instant in UTC in the years 0 to 9999 */
+    /** @throws IllegalArgumentException if the text is not an instant in the years 0 to 9999 */
     static Instant instant(String text) {
-        try {
-            var instant = Instant.parse(text);
-            if (text.endsWith("Z") && !instant.isBefore(FIRST_INSTANT) && instant.isBefore(AFTER_LAST_INSTANT)) {
-                return instant;
-            }
-        } catch (DateTimeException notAnInstant) {
-            // rejected below
+        var instant = InstantText.parse(text);
+        if (instant.isBefore(FIRST_INSTANT) || !instant.isBefore(AFTER_LAST_INSTANT)) {
+            throw new IllegalArgumentException("must be in the years 0 to 9999");
         }
-        throw new IllegalArgumentException("must be an instant in UTC, such as 2026-01-01T12:00:00Z");
+        return instant;
     }
 }

@@ -18,6 +18,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.node.port.Answer;
 import dev.synod.service.RequestContext.Consistency;
 import dev.synod.service.RequestValidation.DurationLimits;
+import dev.synod.service.explanation.SessionNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +36,7 @@ public final class RunService {
     private static final DurationLimits RETRY_PAUSE =
             new DurationLimits(Duration.ZERO, Duration.ofDays(1), Duration.ofSeconds(10));
 
-    /** A firing is in the future if it is so far ahead of this node's clock. */
+    /** A firing is in the future if it is so far ahead of the cluster's clock. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** The most deleted jobs with a firing in the future. The state cannot forget them before that time. */
@@ -129,7 +130,9 @@ public final class RunService {
                 body.overlap().orElse(true) ? Command.Overlap.ALLOWED : Command.Overlap.REFUSED);
         var command = again.<Command>map(of -> new Command.ClaimAgain(claim, of, force(body.force())))
                 .orElseGet(() -> SessionChoice.opening(open, claim));
-        var result = refusalOfFuture(claim, request).orElseGet(() -> node.command(command, RunService::found, request));
+        var result = (again.isEmpty() ? refusalOfClock(claim, request) : Optional.<Result<Run>>empty())
+                .or(() -> refusalOfFuture(claim, request))
+                .orElseGet(() -> node.command(command, RunService::found, request));
         return claim.firing().equals(RunView.ONCE) ? withSuccessOfDeleted(claim.job(), result, request) : result;
     }
 
@@ -163,6 +166,32 @@ public final class RunService {
                 node.read(Consistency.LOCAL, state -> state.hasRunOnce(job), request),
                 request,
                 (hasRun, at) -> hasRun ? new Result.Failed<>(Problems.hasRunOnce(), position, known) : result);
+    }
+
+    /**
+     * A session that has declared the job's schedule claims by its own clock. If that is far ahead, the firing would
+     * run early, and not at its time. Other sessions may mean anything by a firing.
+     */
+    private Optional<Result<Run>> refusalOfClock(Command.ClaimRun claim, RequestContext request) {
+        var ahead = new SessionNotes.ClockAhead(claim.session(), claim.job(), claim.firing(), clock.instant());
+        if (!claim.firing().isAfter(ahead.at().plus(CLOCK_SKEW))) {
+            return Optional.empty();
+        }
+        var notes = node.read(
+                Consistency.LINEARIZABLE,
+                state -> state.declaredSchedule(claim.session(), claim.job())
+                        .map(any -> SessionNotes.read(SessionNotes.stored(state, claim.session()))),
+                request);
+        if (notes instanceof Answer.Done<Optional<SessionNotes>> known && known.value().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(node.result(notes, request, (found, position) -> {
+            var earlier = found.orElseThrow().clocks().stream().map(SessionNotes.ClockAhead::at);
+            if (earlier.noneMatch(ahead.at().minus(CLOCK_SKEW)::isBefore)) {
+                node.command(SessionNotes.noteClock(ahead), request);
+            }
+            return new Result.Failed<>(Problems.invalid("firing", ahead.objection()), position);
+        }));
     }
 
     /**

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * @param position that of the session's last news; 0 if it has had none
  */
-record WatchedJob(JobName name, Hears hears, Optional<CatchUp> catchUp, long position) {
+record WatchedJob(JobName name, Hears hears, Optional<CatchUpRule> catchUp, long position) {
 
     private static final long NOTHING_DUE = 1;
 
@@ -51,7 +51,7 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUp> catchUp, long pos
             String place, WatchJobsRequest.Watch watch, Predicate<String> mayRun, RequestValidation fields) {
         var name = fields.readRequired(place + "job", watch.job(), JobName::new);
         var hears = fields.read(place + "hears", watch.hears().orElse("all"), WatchedJob::hears);
-        var catchUp = watch.catchUp().flatMap(text -> fields.read(place + "catchUp", text, CatchUp::parse));
+        var catchUp = watch.catchUp().flatMap(text -> fields.read(place + "catchUp", text, CatchUpRule::parse));
         var after = watch.afterPosition().map(String::valueOf);
         long position = fields.number(place + "afterPosition", after, 0).orElse(0L);
         return name.flatMap(job -> hears.map(wanted ->
@@ -86,8 +86,8 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUp> catchUp, long pos
     }
 
     /** The claims of a session whose clock is ahead are refused. So it must be told of each firing at its time. */
-    private Optional<CatchUp> catchUp(SessionNotes notes) {
-        return catchUp.or(() -> notes.clocks().stream().findAny().map(ahead -> CatchUp.RECENT))
+    private Optional<CatchUpRule> catchUp(SessionNotes notes) {
+        return catchUp.or(() -> notes.clocks().stream().findAny().map(ahead -> CatchUpRule.RECENT))
                 .filter(any -> hears == Hears.ALL);
     }
 
@@ -107,7 +107,7 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUp> catchUp, long pos
         Instant now = calendar.map(JobCalendar::now).orElseGet(clock::instant);
         boolean hasOwnTime = position % 2 == 1 && notes.clocks().isEmpty();
         Instant settled = hasOwnTime ? now.minus(OWN_TIME) : now;
-        var missed = calendar.flatMap(which.map(CatchUp::next).orElse(any -> Optional.empty()))
+        var missed = calendar.flatMap(which.map(CatchUpRule::next).orElse(any -> Optional.empty()))
                 .filter(firing -> !firing.isAfter(settled));
         var runs = facts.due().due(missed, now).stream().filter(this::isHeard).toList();
         var aborts = notes.aborts().stream()

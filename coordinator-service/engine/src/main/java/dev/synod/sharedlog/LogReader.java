@@ -14,6 +14,7 @@ import dev.synod.sharedlog.LogStore.StoredSnapshot;
 import dev.synod.sharedlog.ReplicaStatus.Condition;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,9 @@ final class LogReader implements LogState.Listener {
     private long now;
     private volatile FirstPositions firstPositions = FirstPositions.ONE;
 
+    /** The database's time when the monotonic clock was 0, by the newest own row. The rows of others may be old. */
+    private volatile Optional<Instant> databaseOrigin = Optional.empty();
+
     LogReader(ReplicaSettings settings, Replica.Ports ports) {
         this.settings = settings;
         this.ports = ports;
@@ -119,6 +123,11 @@ final class LogReader implements LogState.Listener {
     /** Any thread may call this. */
     FirstPositions firstPositions() {
         return firstPositions;
+    }
+
+    /** Any thread may call this. Empty until this replica has written a row. */
+    Optional<Instant> databaseTime() {
+        return databaseOrigin.map(origin -> origin.plusNanos(ports.clock().nanos()));
     }
 
     Condition condition() {
@@ -298,6 +307,7 @@ final class LogReader implements LogState.Listener {
             giveUp(Level.ERROR, "Two instances have applied the log differently. All continue with the state of one");
         }
         if (isOwnRow) {
+            databaseOrigin = Optional.of(LogState.timeOf(row).minusNanos(now));
             hasAppendFailed = false;
             sent = OptionalLong.empty();
             if (log.weight() / settings.snapshotRows() > snapshots && !log.isTooNew()) {

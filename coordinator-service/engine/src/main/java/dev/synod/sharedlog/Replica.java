@@ -19,6 +19,7 @@ import dev.synod.sharedlog.LogStore.StoredSnapshot;
 import dev.synod.sharedlog.ReplicaRequests.Request;
 import dev.synod.sharedlog.ReplicaStatus.Condition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -288,6 +289,11 @@ public final class Replica implements Coordinator {
     }
 
     /** While the state is loaded, they stay as they were. */
+    @Override
+    public Optional<Instant> databaseTime() {
+        return reader.databaseTime();
+    }
+
     @Override
     public FirstPositions firstPositions() {
         return reader.firstPositions();

@@ -44,6 +44,16 @@ class ReplicaTest extends ReplicaFixture {
     }
 
     @Test
+    void itKnowsTheDatabasesTimeOnlyFromItsOwnRows() {
+        open(one);
+        var written = answer(one.replica().read(state -> state.wallTime(), WITHIN));
+        pass(Duration.ofMinutes(3));
+
+        assertThat(Duration.between(written, one.replica().databaseTime().orElseThrow()).toSeconds()).isEqualTo(180);
+        assertThat(start(settings).replica().databaseTime()).isEmpty();
+    }
+
+    @Test
     void allThatWaitsGoesIntoOneCall() {
         var session = open(one);
         other.crash();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -59,7 +60,18 @@ public final class ServerProcess implements AutoCloseable {
                 all);
     }
 
+    /** One with a heap of this size, such as {@code 384m}. */
+    static ServerProcess withHeap(Path directory, String size) {
+        var address = URI.create("http://127.0.0.1:" + Ports.free());
+        return new ServerProcess(directory, address, address, List.of(), Map.of("JAVA_OPTS", "-Xmx" + size));
+    }
+
     private ServerProcess(Path directory, URI address, URI health, List<String> settings) {
+        this(directory, address, health, settings, Map.of());
+    }
+
+    private ServerProcess(
+            Path directory, URI address, URI health, List<String> settings, Map<String, String> environment) {
         this.address = address;
         this.health = health;
         log = directory.resolve("server.log");
@@ -70,8 +82,9 @@ public final class ServerProcess implements AutoCloseable {
                 "--synod.node.data-dir=" + directory.resolve("data")));
         line.addAll(settings);
         try {
-            process = new ProcessBuilder(line)
-                    .redirectErrorStream(true)
+            var builder = new ProcessBuilder(line);
+            builder.environment().putAll(environment);
+            process = builder.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
         } catch (IOException e) {

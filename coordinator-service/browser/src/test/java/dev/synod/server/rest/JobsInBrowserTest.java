@@ -249,4 +249,18 @@ class JobsInBrowserTest {
         assertThat(button(page, "Resume the job")).isVisible();
         assertThat(button(page, "Run now").or(button(page, "Run again"))).hasCount(0);
     }
+
+    @Test
+    void aRunInProgressIsAbortedByForce() {
+        claim(NIGHT, http.session());
+        var page = operate(job);
+
+        press(page, "Abort by force");
+        page.getByRole(AriaRole.CHECKBOX).press("Space");
+        page.keyboard().press("Enter");
+
+        assertOutcomes(rows(page, NIGHT), "failed");
+        assertThat(rows(page, NIGHT)).containsText("aborted with force by anonymous");
+        assertThat(button(page, "Abort by force")).hasCount(0);
+    }
 }

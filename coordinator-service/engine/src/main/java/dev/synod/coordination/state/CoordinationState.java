@@ -469,6 +469,11 @@ public final class CoordinationState {
         return runs.awaited();
     }
 
+    /** Returns the jobs that lose their runs early, only because the feature level is below 13. */
+    public List<JobName> jobsWithShortHistory() {
+        return runs.starved();
+    }
+
     /** Returns the schedule that a session has declared for a job, also if it was refused. */
     public Optional<String> declaredSchedule(SessionId session, JobName job) {
         return names.wanted(session, new NameUse(NameUse.Kind.SCHEDULE, job.text(), ""));

@@ -56,6 +56,11 @@ final class JobEntry {
         return runs.size();
     }
 
+    /** Returns how many of its runs are not claimed. */
+    int ended() {
+        return runs.size() - claimed;
+    }
+
     /** Returns the runs before a firing, newest first. */
     List<RunView> before(Optional<Instant> firing, int limit) {
         NavigableMap<Instant, RunView> part = firing.map(bound -> runs.headMap(bound, false)).orElse(runs);

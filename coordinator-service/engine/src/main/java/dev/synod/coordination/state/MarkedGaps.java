@@ -36,12 +36,16 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
     }
 
     private Optional<ScheduleView> mark(NameUse use) {
-        return Optional.ofNullable(runs.schedules().all().get(use.name()));
+        return stored(use.name());
+    }
+
+    /** Returns a schedule without the gaps of all jobs. */
+    private Optional<ScheduleView> stored(String job) {
+        return Optional.ofNullable(runs.schedules().all().get(job));
     }
 
     private Stream<Gap> turnedOff(JobName job) {
-        var own = Stream.ofNullable(runs.schedules().all().get(job.text())); // without the gaps of all jobs
-        return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> own
+        return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> stored(job.text()).stream()
                 .flatMap(schedule -> schedule.gaps().stream())
                 .filter(gap -> gap.cause() == Cause.NO_INSTANCE)
                 .flatMap(gap -> lived(mark, gap.from(), gap.until()).stream()

@@ -56,10 +56,13 @@ import java.util.stream.Stream;
 final class RunTable {
 
     /**
-     * The part of the state's memory that runs may take, one in so many. Beyond it, each new run of a job replaces an
-     * old one.
+     * The part of the state's memory that runs may take, one in so many. Beyond it, each new run replaces an old one:
+     * of the job with most runs, and below level 13 of its own job.
      */
     private static final int SHARES_OF_RUNS = 8;
+
+    /** With fewer stored runs, a failed or missed firing may be forgotten before anybody sees it. */
+    private static final int FEW_RUNS = 20;
 
     /** How many deleted jobs may be remembered for a task that runs once. Nothing frees their memory, about 3 MB. */
     static final int MOST_ONCE = 10_000;
@@ -254,9 +257,12 @@ final class RunTable {
             return refusal;
         }
         boolean full = job.filter(entry -> entry.size() >= quotas.runs().runs()).isPresent();
-        boolean makesRoom = full || bytes + requests.counted() > sessions.meter().limit() / SHARES_OF_RUNS;
-        Optional<RunView> oldest = job.filter(entry -> makesRoom)
-                .flatMap(entry -> entry.forgetOldest(run -> requests.waiting(run.job(), run.firing()).isPresent()));
+        boolean makesRoom = full || haveTheirShare();
+        Optional<JobEntry> larger = makesRoom && !full && sessions.meter().rules().includes(Rules.LEVEL_13)
+                ? largest().filter(other -> other.size() > job.map(JobEntry::size).orElse(0) + 1)
+                : Optional.empty();
+        Optional<RunView> oldest = larger.flatMap(this::forgetOldest)
+                .or(() -> job.filter(entry -> makesRoom).flatMap(this::forgetOldest));
         oldest.ifPresent(run -> {
             grow(-size(run));
             requests.forget(RunKey.of(run));
@@ -266,6 +272,31 @@ final class RunTable {
                     + asked.job() + " in progress. Wait until one has ended, or fire the job less often."));
         }
         return Optional.empty();
+    }
+
+    private boolean haveTheirShare() {
+        return bytes + requests.counted() > sessions.meter().limit() / SHARES_OF_RUNS;
+    }
+
+    /** Of several, it returns the first by name. Runs in progress do not count, since they cannot be forgotten. */
+    private Optional<JobEntry> largest() {
+        return jobs.values().stream().max(Comparator.comparingInt(JobEntry::ended));
+    }
+
+    private Optional<RunView> forgetOldest(JobEntry job) {
+        return job.forgetOldest(run -> requests.waiting(run.job(), run.firing()).isPresent());
+    }
+
+    /** Returns the jobs that lose their runs early, only because the level is below 13. */
+    List<JobName> starved() {
+        if (!haveTheirShare() || sessions.meter().rules().includes(Rules.LEVEL_13)) {
+            return List.of();
+        }
+        int few = Math.min(FEW_RUNS, largest().map(JobEntry::size).orElse(0) / 2);
+        return jobs.values().stream()
+                .filter(job -> job.size() < few && job.forgottenThrough().isPresent())
+                .map(JobEntry::name)
+                .toList();
     }
 
     Outcome begin(ClaimRun asked, int attempt, int maxAttempts, Transition transition) {

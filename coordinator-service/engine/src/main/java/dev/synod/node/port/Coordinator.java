@@ -8,6 +8,7 @@ import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,11 @@ public interface Coordinator {
     /** What an operator does about {@link Answer.NotUpgraded}. */
     default String levelRemedy() {
         return "When all nodes run the new release, an operator finishes the upgrade with synod upgrade --finish.";
+    }
+
+    /** The time by the clock that dates the commands, if that is a database's and is known. It does not wait. */
+    default Optional<Instant> databaseTime() {
+        return Optional.empty();
     }
 
     /** The last position that it has applied. */

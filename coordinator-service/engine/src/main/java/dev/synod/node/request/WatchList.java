@@ -80,10 +80,13 @@ final class WatchList {
         }
     }
 
-    /** Notes a command that is applied. A use of names tells no change: replicas of level 12 compare their number. */
+    /** Notes a command that is applied. A use of names tells no change: a shared log's digest counts those. */
     void onCommand(Command command) {
-        if (command instanceof Command.UseNames) {
-            changed.add(JOBS);
+        switch (command) {
+            case Command.UseNames use -> changed.add(JOBS);
+            case Command.WithContext known -> onCommand(known.command());
+            case Command.ByCaller asked -> onCommand(asked.command());
+            default -> {} // its changes tell all
         }
     }
 

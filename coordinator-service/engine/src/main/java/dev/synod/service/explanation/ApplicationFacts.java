@@ -1,7 +1,6 @@
 package dev.synod.service.explanation;
 
 import dev.synod.coordination.CursorView;
-import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView.Share;
 import dev.synod.coordination.NameUse;
@@ -23,7 +22,7 @@ import java.util.List;
 public record ApplicationFacts(
         WaitGraph waits,
         List<Occupied> awaited,
-        List<JobHistory> jobs,
+        JobProblems.Facts jobs,
         List<EndingSession> silent,
         TopicUsage topics,
         List<NameUse.Conflict> names,
@@ -51,7 +50,7 @@ public record ApplicationFacts(
         return new ApplicationFacts(
                 waits,
                 state.unavailable(awaited).locks(),
-                JobCalendar.histories(state),
+                JobProblems.Facts.of(state),
                 ending,
                 state.topicUsage(),
                 state.nameConflicts(MOST),

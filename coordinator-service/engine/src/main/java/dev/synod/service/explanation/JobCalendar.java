@@ -92,7 +92,14 @@ public final class JobCalendar {
 
     /** Returns the run of the newest firing that is not in progress. */
     public Optional<RunView> lastEnded() {
-        return history.runs().stream().filter(run -> run.endedAt().isPresent()).findFirst();
+        return counted().filter(run -> run.endedAt().isPresent()).findFirst();
+    }
+
+    /** Leaves out a skipped run that is no firing, as that of a time which the clocks repeat. It has done no work. */
+    private Stream<RunView> counted() {
+        return history.runs().stream().filter(run -> !(run.state() instanceof RunView.State.Finished end
+                && end.verdict() == RunView.Verdict.SKIPPED
+                && timetable.filter(times -> !times.has(run.firing())).isPresent()));
     }
 
     /**
@@ -193,7 +200,7 @@ public final class JobCalendar {
     public List<Instant> recentlyMissed() {
         Instant madeUpThrough = history.schedule()
                 .filter(schedule -> schedule.work() == ScheduleView.Work.ALL_THAT_IS_LEFT)
-                .flatMap(schedule -> history.job().newest())
+                .flatMap(schedule -> counted().findFirst())
                 .map(RunView::firing)
                 .orElse(Instant.MIN);
         return missed(later(madeUpThrough, now.minus(DAY).minus(leeway())), now, RECENT).stream()
@@ -206,7 +213,7 @@ public final class JobCalendar {
 
     /** Returns the oldest missed firing after the newest run. Beside a run, a job may be late for a minute. */
     public Optional<Instant> overdueSince() {
-        Instant newest = history.job().newest().map(RunView::firing).orElse(begin);
+        Instant newest = counted().findFirst().map(RunView::firing).orElse(begin);
         return firstWithoutRun(newest)
                 .filter(firing -> history.job().pause().isEmpty() && isLate(firing))
                 .filter(firing ->

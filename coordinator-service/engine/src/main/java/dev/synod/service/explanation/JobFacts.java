@@ -6,6 +6,7 @@ import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.NodeStatus;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,12 +16,18 @@ import java.util.Optional;
  * @param firing the firing that the question is about; empty for the job as it is now
  * @param lastDecree the wall-clock time of the newest decree
  */
-public record JobFacts(JobHistory history, Optional<Instant> firing, Instant lastDecree, ClusterNews news) {
+public record JobFacts(
+        JobHistory history,
+        List<SessionNotes.Hung> reported,
+        Optional<Instant> firing,
+        Instant lastDecree,
+        ClusterNews news) {
 
     /** Runs on the node's event loop. */
     public static JobFacts of(CoordinationState state, JobName name, Optional<Instant> firing) {
         return new JobFacts(
                 state.history(name, Optional.empty(), Integer.MAX_VALUE),
+                SessionNotes.of(state).hung(name),
                 firing,
                 state.wallTime(),
                 ClusterNews.of(state, "synod.runs", name.text()));

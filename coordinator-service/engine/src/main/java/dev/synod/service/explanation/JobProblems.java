@@ -7,20 +7,74 @@ import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.JobName;
+import dev.synod.coordination.state.CoordinationState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the problems of one job: it is paused, overdue, has missed firings, or a run has not succeeded. */
+/**
+ * Finds the problems of jobs: one is paused, overdue, hangs or has missed firings, a run has not succeeded, or the
+ * clock of an instance is wrong.
+ */
 public record JobProblems(JobCalendar calendar, Viewer viewer) {
 
+    /** A clock that stays wrong has a claim refused again in this time, unless all its jobs are rarer. */
+    private static final Duration CLOCK_STAYS_WRONG = Duration.ofDays(1);
+
+    /**
+     * What the replicated state knows of all jobs.
+     *
+     * @param withShortHistory see {@link CoordinationState#jobsWithShortHistory}
+     */
+    public record Facts(List<JobHistory> jobs, SessionNotes notes, List<JobName> withShortHistory) {
+
+        /** Runs on the node's event loop. */
+        public static Facts of(CoordinationState state) {
+            return new Facts(JobCalendar.histories(state), SessionNotes.of(state), state.jobsWithShortHistory());
+        }
+
+        public List<HungWork> hung(Instant now) {
+            return HungWork.of(jobs, notes.hung(), now);
+        }
+    }
+
     /** Returns the problems of the jobs that the viewer may read. */
-    public static List<Item> of(List<JobHistory> jobs, JobClock clock, Viewer viewer) {
-        return jobs.stream()
-                .filter(job -> viewer.mayRead(Subject.Kind.job, job.name().text()))
-                .flatMap(job -> new JobProblems(clock.calendar(job), viewer).all())
+    public static List<Item> of(Facts facts, JobClock clock, Viewer viewer) {
+        return Stream.of(
+                        facts.hung(viewer.now()).stream()
+                                .map(work -> item("job-hung", work.job(), work.text(viewer), work.remedy())),
+                        facts.notes().clocks().stream()
+                                .filter(ahead -> ahead.at().plus(CLOCK_STAYS_WRONG).isAfter(viewer.now()))
+                                .map(ahead -> clockAhead(ahead, viewer)),
+                        facts.jobs().stream().flatMap(job -> new JobProblems(clock.calendar(job), viewer).all()),
+                        facts.withShortHistory().stream().map(JobProblems::shortHistory))
+                .flatMap(items -> items)
+                .filter(item -> item.about().filter(viewer.access()::allows).isPresent())
                 .toList();
+    }
+
+    private static Item clockAhead(SessionNotes.ClockAhead ahead, Viewer viewer) {
+        return item(
+                "clock-ahead",
+                ahead.job(),
+                "The clock of " + ahead.session().process() + " is " + ahead.lead() + " ahead of the cluster's: at "
+                        + viewer.at(ahead.at()) + " it claimed the firing of job " + ahead.job() + " for "
+                        + viewer.at(ahead.firing()) + ", and was refused.",
+                "Set the clock of its machine, and restart it. If that clock is right, set the clocks of the nodes,"
+                        + " or of the database.");
+    }
+
+    private static Item shortHistory(JobName job) {
+        return item(
+                "job-history-short",
+                job,
+                "The runs of other jobs fill the history, so job " + job + " keeps only its last few. Its failed and"
+                        + " missed firings may be forgotten before anybody sees them.",
+                "Raise the feature level to 13: synod upgrade --finish, or with a database"
+                        + " synod.client.database.level=13.");
     }
 
     private Stream<Item> all() {
@@ -77,7 +131,11 @@ public record JobProblems(JobCalendar calendar, Viewer viewer) {
     }
 
     private Item item(String code, String text, String remedy) {
-        return new Item(
-                code, Severity.warning, text, Optional.of(remedy), viewer.about(Subject.Kind.job, job().text()));
+        return item(code, job(), text, remedy);
+    }
+
+    private static Item item(String code, JobName job, String text, String remedy) {
+        var about = new Subject(Subject.Kind.job, job.text());
+        return new Item(code, Severity.warning, text, Optional.of(remedy), Optional.of(about));
     }
 }

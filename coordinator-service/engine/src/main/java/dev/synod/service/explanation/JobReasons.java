@@ -51,6 +51,9 @@ public final class JobReasons {
     }
 
     private String explainJob() {
+        var hung = HungWork.of(List.of(history), facts.reported(), viewer.now());
+        hung.forEach(work -> reasons.add(
+                new Reason("hung", work.text(viewer), Optional.of(work.remedy()), viewer.about(work.session()))));
         var obstacle = history.job().pause()
                 .map(this::explainPause)
                 .or(() -> calendar.overdueSince().map(due ->
@@ -66,7 +69,12 @@ public final class JobReasons {
                     makeUp(missed.getFirst()));
         }
         history.waiting().forEach(this::explainWaiting);
-        return obstacle.or(() -> newest).orElseGet(this::explainNeverRun);
+        return hung.stream()
+                .findFirst()
+                .map(work -> "It hangs in a call that began " + viewer.since(work.since()) + " ago.")
+                .or(() -> obstacle)
+                .or(() -> newest)
+                .orElseGet(this::explainNeverRun);
     }
 
     private void explainWaiting(RequestView request) {

@@ -6,9 +6,11 @@ import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.state.CoordinationState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +24,7 @@ public record SessionNotes(List<Hung> hung, List<Abort> aborts, List<ClockAhead>
 
     private static final String PREFIX = "synod.note:";
 
-    /** @param interrupted whether it was timed out or aborted, and has not ended */
+    /** A call that its session has reported. It is interrupted if it was timed out or aborted, and has not ended. */
     public record Hung(SessionId session, JobName job, long id, Instant since, boolean interrupted, String what) {
 
         public boolean isOf(RunView run) {
@@ -30,11 +32,22 @@ public record SessionNotes(List<Hung> hung, List<Abort> aborts, List<ClockAhead>
         }
     }
 
-    /** @param call the fencing token of a run, or the id of a hung call */
+    /** The demand to end a call, by the fencing token of its run or the id of its report. */
     public record Abort(SessionId session, JobName job, long call, Instant at, boolean force, String by) {}
 
-    /** @param at when the session has claimed this firing, by the cluster's clock */
-    public record ClockAhead(SessionId session, JobName job, Instant firing, Instant at) {}
+    /** A firing that the session has claimed far too early, at this time of the cluster's clock. */
+    public record ClockAhead(SessionId session, JobName job, Instant firing, Instant at) {
+
+        /** Returns why the claim is refused. */
+        public String objection() {
+            return "is " + lead() + " ahead of the cluster's clock, which shows " + TimeText.at(at, firing) + ". Set"
+                    + " the clock of " + session.process() + ", or the cluster's. The firing runs at its time";
+        }
+
+        String lead() {
+            return TimeText.lasted(Duration.between(at, firing));
+        }
+    }
 
     /** Returns the notes of all sessions. Runs on the node's event loop. */
     public static SessionNotes of(CoordinationState state) {
@@ -86,13 +99,16 @@ public record SessionNotes(List<Hung> hung, List<Abort> aborts, List<ClockAhead>
     }
 
     public static Command noteClock(ClockAhead clock) {
-        var line = line("clock", clock.job(), clock.firing().toEpochMilli(), clock.at(), false, "");
+        var line = line("clock", clock.job(), clock.firing(), clock.at(), false, "");
         return note(clock.session(), prefix(clock.session()) + "clock", Stream.of(line));
     }
 
-    private static String line(String kind, JobName job, long number, Instant time, boolean flag, String text) {
-        return kind + "\t" + job + "\t" + number + "\t" + time.toEpochMilli() + "\t" + flag + "\t"
-                + text.replaceAll("\\p{Cntrl}", " ");
+    /** A line has its kind, a job, a number, a time, a flag and a text. */
+    private static String line(Object... fields) {
+        return Stream.of(fields)
+                .map(field -> field instanceof Instant time ? time.toEpochMilli() : field)
+                .map(field -> field.toString().replaceAll("\\p{Cntrl}", " "))
+                .collect(Collectors.joining("\t"));
     }
 
     private static Command note(SessionId session, String name, Stream<String> lines) {

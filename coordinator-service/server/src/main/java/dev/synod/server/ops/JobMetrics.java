@@ -1,9 +1,10 @@
 package dev.synod.server.ops;
 
-import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.RunView;
+import dev.synod.service.explanation.HungWork;
 import dev.synod.service.explanation.JobCalendar;
 import dev.synod.service.explanation.JobClock;
+import dev.synod.service.explanation.JobProblems;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -12,17 +13,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
  * Shows the jobs that an instance has declared, of which the state has at most 1,000. The label is {@code name}, since
  * {@code job} belongs to Prometheus.
  */
-record JobMetrics(List<JobCalendar> jobs, Instant now) {
+record JobMetrics(List<JobCalendar> jobs, List<HungWork> hung, Instant now) {
 
-    static JobMetrics of(List<JobHistory> all, JobClock clock) {
-        return new JobMetrics(
-                all.stream().filter(job -> job.schedule().isPresent()).map(clock::calendar).toList(), clock.instant());
+    static JobMetrics of(JobProblems.Facts all, JobClock clock) {
+        var declared = all.jobs().stream().filter(job -> job.schedule().isPresent()).map(clock::calendar).toList();
+        return new JobMetrics(declared, all.hung(clock.instant()), clock.instant());
     }
 
     List<MetricSnapshot> gauges() {
@@ -38,7 +40,22 @@ record JobMetrics(List<JobCalendar> jobs, Instant now) {
                 each("synod_job_missed_firings", "missed ones of the newest 100 firings of the last day", job ->
                         Optional.of((double) job.recentlyMissed().size())),
                 each("synod_job_failed", "1 if a recent run has failed for good or has no result", job ->
-                        Optional.of(job.failure().isPresent() ? 1.0 : 0.0)));
+                        Optional.of(job.failure().isPresent() ? 1.0 : 0.0)),
+                hungCalls());
+    }
+
+    /** A poller declares no job, so it has a value only while it hangs. */
+    private MetricSnapshot hungCalls() {
+        var byName = new TreeMap<String, Integer>();
+        jobs.forEach(job -> byName.put(job.history().name().text(), 0));
+        hung.forEach(work -> byName.merge(work.job().text(), 1, Integer::sum));
+        var gauge = GaugeSnapshot.builder().name("synod_job_hung_calls").help("runs and calls that take far too long");
+        byName.forEach((name, count) -> gauge.dataPoint(point(name, count)));
+        return gauge.build();
+    }
+
+    private static GaugeDataPointSnapshot point(String name, double value) {
+        return GaugeDataPointSnapshot.builder().labels(Labels.of("name", name)).value(value).build();
     }
 
     private static Instant firstBegin(RunView run, JobCalendar job) {
@@ -54,10 +71,8 @@ record JobMetrics(List<JobCalendar> jobs, Instant now) {
 
     private MetricSnapshot each(String name, String help, Function<JobCalendar, Optional<Double>> value) {
         var gauge = GaugeSnapshot.builder().name(name).help(help);
-        jobs.forEach(job -> value.apply(job).ifPresent(number -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                .labels(Labels.of("name", job.history().name().text()))
-                .value(number)
-                .build())));
+        jobs.forEach(job ->
+                value.apply(job).ifPresent(number -> gauge.dataPoint(point(job.history().name().text(), number))));
         return gauge.build();
     }
 }

@@ -2,12 +2,11 @@ package dev.synod.server.ops;
 
 import dev.synod.api.LongestWaits;
 import dev.synod.coordination.CursorLags;
-import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.state.StateSizes;
 import dev.synod.node.port.Answer;
 import dev.synod.node.port.Coordinator;
-import dev.synod.service.explanation.JobCalendar;
 import dev.synod.service.explanation.JobClock;
+import dev.synod.service.explanation.JobProblems;
 import dev.synod.service.explanation.Viewer;
 import dev.synod.service.explanation.WaitFacts;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -21,7 +20,6 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -51,14 +49,14 @@ public final class SizeMetrics implements MeterBinder {
         }
     }
 
-    private record Counted(StateSizes sizes, CursorLags lags, List<JobHistory> jobs, WaitFacts waits) {}
+    private record Counted(StateSizes sizes, CursorLags lags, JobProblems.Facts jobs, WaitFacts waits) {}
 
     MetricSnapshots collect() {
         var all = MetricSnapshots.builder();
         var counted = node.readLocally(state -> new Counted(
                 state.sizes(),
                 state.lags(CursorMetrics.MOST),
-                JobCalendar.histories(state),
+                JobProblems.Facts.of(state),
                 WaitFacts.of(state, Optional.empty())));
         try {
             if (counted.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) instanceof Answer.Done<Counted> done) {

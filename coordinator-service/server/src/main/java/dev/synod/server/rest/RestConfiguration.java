@@ -119,8 +119,8 @@ public class RestConfiguration {
 
     /** The applications' schedulers use the same parser. */
     @Bean
-    JobClock jobClock() {
-        return new JobClock(InstantSource.system(), text -> CronExpression.parse(text)::next);
+    JobClock jobClock(NodeClient node) {
+        return new JobClock(node.clock(InstantSource.system()), text -> CronExpression.parse(text)::next);
     }
 
     @Bean

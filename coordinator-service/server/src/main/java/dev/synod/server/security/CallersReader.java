@@ -1,7 +1,7 @@
 package dev.synod.server.security;
 
+import dev.synod.api.InstantText;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,9 +126,9 @@ final class CallersReader {
 
     private static Instant instant(String text) {
         try {
-            return Instant.parse(text);
-        } catch (DateTimeException notAnInstant) {
-            throw new IllegalArgumentException("expires must be an instant in UTC, as in 2027-01-01T00:00:00Z");
+            return InstantText.parse(text);
+        } catch (IllegalArgumentException notAnInstant) {
+            throw new IllegalArgumentException("expires " + notAnInstant.getMessage(), notAnInstant);
         }
     }
 

@@ -1,4 +1,4 @@
-// The firings of a job as a table, with a row for each attempt, and the buttons that start a run.
+// The firings of a job as a table, with a row for each attempt, and the buttons that start or abort a run.
 
 import {send} from './api.js';
 import {operation} from './caller.js';
@@ -49,6 +49,8 @@ const CAUSES = {
   paused: 'the job was paused',
   still_running: 'an earlier run was still going on',
   not_claimed: 'no instance asked for it',
+  turned_off: 'its schedule was turned off',
+  schedule_changed: 'a deployment changed its schedule',
 };
 
 /** @param {{state: string}} run */
@@ -121,6 +123,17 @@ function buttons({firing, isNewest}, job) {
 export function runNow(job) {
   return job.paused ? null : operation('Run now',
     `One instance runs the job, with the present time as its firing time.${whoRuns(job)}`, start(job, {}));
+}
+
+/** @param {Job} job */
+export function aborts({path}) {
+  return [
+    operation('Abort', 'The instances interrupt the calls of this job. A run fails when its thread has ended.',
+      () => send('POST', `${path}/abort`, {})),
+    operation('Abort by force', 'The instances interrupt the calls of this job. Its runs fail at once, for good.',
+      () => send('POST', `${path}/abort`, {force: true}),
+      'The next run may begin while a thread of this one still works.'),
+  ];
 }
 
 /** @param {Job} job */

@@ -4,7 +4,7 @@ import {operation} from './caller.js';
 import {element} from './dom.js';
 import {at, link, number, plural, since} from './format.js';
 import {bars} from './job-bars.js';
-import {outcome, runNow, runTable, took} from './job-runs.js';
+import {aborts, outcome, runNow, runTable, took} from './job-runs.js';
 import {showList} from './list.js';
 import {refresh} from './live.js';
 import {facts, showThing} from './thing.js';
@@ -65,15 +65,19 @@ function one(main, route, api) {
       try {
         const [job, page] = await Promise.all([
           api.get(`${path}?consistency=local`), api.get(`${path}/firings?${query}`)]);
-        return {...job, ...page, newer, path};
+        const isAtWork = [job.newest, ...page.firings].some((run) => run?.state === 'claimed');
+        return {...job, ...page, newer, path, isAtWork};
       } catch (failure) {
         if (failure.status !== 404) {
           throw failure;
         }
-        return {isUnknown: true, firings: [], newer: []};
+        // A poller has no runs, but its instance reports a call that hangs.
+        const {reasons} = await api.get(`${path}/explanation?consistency=local`);
+        return {isUnknown: true, firings: [], newer: [], path, isAtWork: reasons.some(({code}) => code === 'hung')};
       }
     },
-    state: (job) => (job.isUnknown ? element('h2', {}, 'The cluster does not know this job') : state(job)),
+    state: (job) => (job.isUnknown
+      ? element('h2', {}, job.isAtWork ? 'A call hangs' : 'The cluster does not know this job') : state(job)),
     below: ({firings, next, newer, ...job}) => (firings.length > 0 || newer.length > 0)
       && element('section', {'aria-labelledby': 'runs'},
         element('h2', {id: 'runs'}, 'Runs'),
@@ -81,7 +85,7 @@ function one(main, route, api) {
         Boolean(next || newer.length > 0) && element('div', {class: 'foot'}, element('p', {}),
           element('div', {class: 'buttons', tabindex: -1},
             move('Newer', newer.length > 0, newer.slice(0, -1)), move('Older', Boolean(next), [...newer, next])))),
-    operations: (job) => [job.isUnknown ? null : runNow(job), job.paused
+    operations: (job) => [job.isUnknown ? null : runNow(job), ...job.isAtWork ? aborts(job) : [], job.paused
       ? operation('Resume the job', 'Its next firing runs again.', () => api.send('DELETE', pause))
       : operation('Pause the job', 'No new run begins until somebody resumes it. A run that has begun goes on.',
         (reason) => api.send('PUT', pause, {reason}))],

@@ -102,7 +102,7 @@ class JobsOverHttpTest {
         assertInvalid(end(claimed, "failed", ",\"retries\":101"), "1 to 100");
         assertInvalid(end(claimed, "failed", ",\"retryPause\":\"1s\""), "only with retries");
         assertInvalid(claim(session, ",\"force\":true"), "only with repeats");
-        assertInvalid(http.get(job + "/due-runs?catchUp=all"), "must be last, or a duration");
+        assertInvalid(http.get(job + "/due-runs?catchUp=all"), "must be recent, last, or a duration");
         assertInvalid(http.post(job + "/run-requests", "{\"firing\":\"2026-01-01T02:30:00Z\"}"), "it is " + FIRING);
     }
 

@@ -71,6 +71,29 @@ class OperatorVerbsTest {
     }
 
     @Test
+    void aHungRunIsFoundAndAborted() {
+        var session = http.session();
+        var claim = http.put("/v1/jobs/settle/runs/2026-01-01T12:00:00Z", "{\"session\":\"" + session + "\"}");
+        http.put("/v1/sessions/" + session + "/hung-calls", """
+                {"calls":[{"job":"settle","id":%d,"what":"the run","runningMillis":7200000}]}"""
+                .formatted(claim.is(200).number("fencingToken"))).is(204);
+
+        assertThat(run("doctor --metrics-port=" + http.port())).contains("Job settle hangs", "synod jobs abort settle");
+        assertThat(run("why job settle")).contains("It hangs in a call that began 2 hours ago.");
+        assertThat(run("jobs abort settle")).startsWith("0 Told " + session + " to interrupt the run for 2026");
+        assertThat(run("jobs abort settle --force")).contains("The job is free");
+        assertThat(run("jobs settle")).containsPattern("failed .* aborted with force by anonymous");
+        http.delete("/v1/sessions/" + session).is(204);
+        assertThat(run("jobs abort settle")).startsWith("0 No run of settle");
+
+        assertThat(run("jobs run settle --firing 2026-01-01T13:00+01:00")).contains("for 2026-01-01T12:00:00Z");
+        assertThat(run("jobs cancel settle --firing 2026-01-01T13:00[Europe/Berlin]")).startsWith("0 ");
+        assertThat(http.get("/v1/jobs/settle").number("waiting")).isZero();
+        assertThat(run("jobs run settle --firing 2026-01-01T13:00")).startsWith("77 ").contains("has no offset");
+        run("jobs forget settle");
+    }
+
+    @Test
     void aProgramHasItsLockUntilItIsBroken() {
         var worker = work("lock ledger --ttl 6s");
 

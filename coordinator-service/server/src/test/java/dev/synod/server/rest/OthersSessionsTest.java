@@ -104,6 +104,11 @@ class OthersSessionsTest {
                             "{\"fencingToken\":{token},\"outcome\":\"failed\"}",
                             200,
                             "run.finished"))),
+            entry("POST /v1/sessions/{session}/job-news", List.of()),
+            entry(
+                    "PUT /v1/sessions/{session}/hung-calls",
+                    List.of(Attempt.of("/v1/sessions/{session}/hung-calls", "{\"calls\":[]}", 204))),
+            entry("POST /v1/jobs/{job}/abort", List.of()), // its own right is enough, as that to break a lock
             entry("DELETE /v1/jobs/{job}", List.of()),
             entry("PUT /v1/jobs/{job}/pause", List.of()),
             entry("DELETE /v1/jobs/{job}/pause", List.of()),
@@ -184,6 +189,18 @@ class OthersSessionsTest {
         asOwner("PUT", "/v1/elections/{name}/candidates/c", inSession);
         asOwner("PUT", "/v1/elections/{name}/candidates/own", ALONE);
         token = "" + asOwner("PUT", "/v1/jobs/{name}/runs/" + FIRING, inSession).number("fencingToken");
+    }
+
+    @Test
+    void theOwnerHearsOfAnAbortByAnotherAlthoughItWatchesAForbiddenJobToo() {
+        call(NEIGHBOUR, "POST", "/v1/jobs/{name}/abort", "{\"force\":true}").is(200);
+
+        var both = "{\"jobs\":[{\"job\":\"forbidden\",\"afterPosition\":1},{\"job\":\"{name}\"}]}";
+        var news = asOwner("POST", "/v1/sessions/{session}/job-news", both).json().path("jobs");
+
+        assertThat(news.findValuesAsString("job")).containsExactly(name);
+        assertThat(news.findValuesAsString("by")).containsExactly("neighbour");
+        assertThat(asOwner("GET", "/v1/jobs/{name}/runs/" + FIRING, "").text("state")).isEqualTo("failed");
     }
 
     private Answered asOwner(String method, String path, String body) {

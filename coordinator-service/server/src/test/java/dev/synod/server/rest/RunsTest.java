@@ -109,6 +109,15 @@ class RunsTest {
     }
 
     @Test
+    void areTheSameUnderEachSpellingOfTheirFiring() {
+        var claimed = http.put("/v1/jobs/" + job + "/runs/2026-01-01T02:00+01:00", claim(http.session())).is(200);
+
+        assertThat(http.get(path(1)).is(200).json()).isEqualTo(claimed.json());
+        assertThat(http.get("/v1/jobs/" + job + "/runs?before=2026-01-01%2002:01+01:00").is(200).json().path("runs"))
+                .containsExactly(claimed.json());
+    }
+
+    @Test
     void areSkippedForGood() {
         long token = http.put(path(1), claim(http.session())).is(200).number("fencingToken");
 
@@ -254,7 +263,7 @@ class RunsTest {
         http.put(run, "{\"session\":\"p@1\",\"runner\":\"%s\"}".formatted("x".repeat(257))).isInvalid("runner");
         http.put(run, "{\"session\":\"p@1\",\"retries\":1}").is(ProblemType.INVALID_REQUEST);
         http.put("/v1/jobs/" + job + "/runs/today", claim("p@1")).isInvalid("firing");
-        http.put("/v1/jobs/" + job + "/runs/2026-01-01T01:00:00+01:00", claim("p@1")).isInvalid("firing");
+        http.put("/v1/jobs/" + job + "/runs/2026-01-01T01:00:00", claim("p@1")).isInvalid("firing");
         http.put("/v1/jobs/synod.x/runs/2026-01-01T01:00:00Z", claim("p@1")).isInvalid("job");
         http.post(run + "/outcome", "{\"outcome\":\"failed\"}").isInvalid("fencingToken");
         http.post(run + "/outcome", "{\"fencingToken\":0,\"outcome\":\"failed\"}").isInvalid("fencingToken");

@@ -178,7 +178,7 @@ class CallersFileTest {
             {name: a, subject: s, rights: ['locks']}                        | must be kind:verb:names
             {name: a, subject: s, rights: ['locks:read:*x']}                | must end in a name
             {name: a, subject: s, rights: ['cluster:read:x']}               | there is one cluster
-            {name: a, subject: s, rights: ['*:*:*'], expires: 2027-01-01}   | expires must be an instant in UTC
+            {name: a, subject: s, rights: ['*:*:*'], expires: 2027-01-01}   | expires has no time of day
             {name: a, subject: 's                                           | it is not valid YAML
             &endless [*endless]                                             | Remove the YAML alias
             """)

@@ -33,7 +33,7 @@ final class JobRunCommand extends PrintingCommand {
     @Option(
             names = "--firing",
             paramLabel = "TIME",
-            description = "the time at which the run was due, in UTC (default: now, as a run of its own)")
+            description = "the time at which the run was due, with Z or an offset (default: now, as a run of its own)")
     private Optional<String> firing = Optional.empty();
 
     @Option(names = "--force", description = "also if this firing has succeeded, or is of an earlier schedule")

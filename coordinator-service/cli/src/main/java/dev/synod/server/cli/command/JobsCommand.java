@@ -2,6 +2,7 @@ package dev.synod.server.cli.command;
 
 import dev.synod.api.Firing;
 import dev.synod.api.FiringPage;
+import dev.synod.api.InstantText;
 import dev.synod.api.Job;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Shows the jobs that run once in the whole cluster, or the firings of one; asks for runs. */
@@ -31,7 +33,7 @@ import picocli.CommandLine.Parameters;
                     + "requested. Synod knows a job as soon as an application has declared it or claimed a run of "
                     + "it, or somebody has paused it."
         },
-        synopsisSubcommandLabel = "[run | cancel | forget]",
+        synopsisSubcommandLabel = "[run | cancel | abort | forget]",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:done", "69:no instance answered", "77:the instance refused; the message says why"},
         footer = {
@@ -41,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  synod jobs run billing.invoices",
             "  synod why job billing.invoices"
         },
-        subcommands = {JobRunCommand.class, JobsCommand.Cancel.class, JobsCommand.Forget.class})
+        subcommands = {JobRunCommand.class, JobsCommand.Cancel.class, JobAbortCommand.class, JobsCommand.Forget.class})
 public final class JobsCommand extends ListingCommand<JobPage> {
 
     JobsCommand() {
@@ -150,9 +152,18 @@ public final class JobsCommand extends ListingCommand<JobPage> {
 
         @Override
         public Integer call() throws IOException {
-            instance().delete(path(job) + "/run-requests/" + encoded(firing), WITHIN).orRefuse();
-            out().println("No request or retry of " + job + " waits for " + firing + ".");
+            instance().delete(path(job) + "/run-requests/" + encoded(inUtc()), WITHIN).orRefuse();
+            out().println("No request or retry of " + job + " waits for " + inUtc() + ".");
             return 0;
+        }
+
+        /** The slash of a zone cannot be part of a path. */
+        private String inUtc() {
+            try {
+                return InstantText.parse(firing).toString();
+            } catch (IllegalArgumentException unreadable) {
+                throw new ParameterException(spec().commandLine(), "--firing " + unreadable.getMessage(), unreadable);
+            }
         }
     }
 

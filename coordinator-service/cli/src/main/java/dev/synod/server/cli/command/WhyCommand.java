@@ -49,7 +49,7 @@ public final class WhyCommand extends PrintingCommand {
     @Option(
             names = "--firing",
             paramLabel = "TIME",
-            description = "of a job: the time at which the run was due, in UTC (default: the newest run)")
+            description = "of a job: the time at which the run was due, with Z or an offset (default: the newest run)")
     private Optional<String> firing = Optional.empty();
 
     @Override

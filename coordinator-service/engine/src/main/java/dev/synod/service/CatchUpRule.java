@@ -14,23 +14,24 @@ import java.util.function.Function;
  * @param runs how many of the newest runs the calendar needs for it
  * @param next returns the next such firing. That is one at a time, so that they begin in order
  */
-record CatchUp(int runs, Function<JobCalendar, Optional<Instant>> next) {
+record CatchUpRule(int runs, Function<JobCalendar, Optional<Instant>> next) {
 
-    static final CatchUp RECENT = new CatchUp(JobCalendar.RECENT, JobCalendar::recentWithoutRun);
+    static final CatchUpRule RECENT = new CatchUpRule(JobCalendar.RECENT, JobCalendar::recentWithoutRun);
 
     private static final DurationLimits WITHIN =
             new DurationLimits(Duration.ofSeconds(1), Duration.ofDays(1_000), Duration.ZERO);
 
-    static CatchUp parse(String text) {
+    static CatchUpRule parse(String text) {
         if (text.equals("recent")) {
             return RECENT;
         }
         if (text.equals("last")) {
-            return new CatchUp(JobCalendar.RECENT, JobCalendar::lastWithoutRun);
+            return new CatchUpRule(JobCalendar.RECENT, JobCalendar::lastWithoutRun);
         }
         try {
             Duration within = WITHIN.read(text);
-            return new CatchUp(Integer.MAX_VALUE, calendar -> calendar.firstWithoutRun(calendar.now().minus(within)));
+            return new CatchUpRule(
+                    Integer.MAX_VALUE, calendar -> calendar.firstWithoutRun(calendar.now().minus(within)));
         } catch (IllegalArgumentException unreadable) {
             throw new IllegalArgumentException("must be recent, last, or a duration from " + DurationText.format(
                     WITHIN.least()) + " to " + DurationText.format(WITHIN.most()) + " such as 6h", unreadable);
