@@ -97,6 +97,6 @@ class IdleJobsIT {
         var request = HttpRequest.newBuilder(server.address().resolve("/v1/locks/ledger")).build();
         var http = HttpClient.newHttpClient();
         await().atMost(MINUTE).until(() ->
-                http.send(request, BodyHandlers.ofString()).body().split("\"waiting\"", -1).length > length);
+                http.send(request, BodyHandlers.ofString()).body().split("queuePosition", -1).length > length);
     }
 }
