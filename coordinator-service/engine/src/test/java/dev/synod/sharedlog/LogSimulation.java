@@ -8,8 +8,10 @@ import dev.synod.node.port.NodeSettings.Limits;
 import dev.synod.paxos.Founders;
 import dev.synod.sharedlog.ReplicaHost.Fate;
 import dev.synod.simulation.client.Crowd;
+import dev.synod.simulation.client.JobCrowd;
 import dev.synod.simulation.history.History;
 import dev.synod.simulation.history.Operation;
+import dev.synod.simulation.history.ScheduledJob;
 import dev.synod.simulation.law.Electorates;
 import dev.synod.simulation.law.Lawbook;
 import dev.synod.simulation.verdict.LogVerdict;
@@ -44,9 +46,11 @@ final class LogSimulation {
     private final History history;
     private final Crowd crowd;
     private long awayUntil;
+    private long storm = STORM;
+    private boolean isClockTrue;
 
     LogSimulation(long seed) {
-        var clocks = seed % 3 == 0 ? World.Clocks.WRONG : World.Clocks.WITHIN_BOUND;
+        var clocks = hasWrongClocks(seed) ? World.Clocks.WRONG : World.Clocks.WITHIN_BOUND;
         plan = new Plan(seed, 1, 6, clocks, World.Disks.QUICK, Limits.STANDARD, SECOND / 2, Plan.Company.STEADY);
         // The world's one machine never starts.
         var laws = new Lawbook(new Electorates(1, Founders.configuration(plan.voters())), queue, marks);
@@ -64,6 +68,10 @@ final class LogSimulation {
         crowd = new Crowd(world, history, plan.clients());
     }
 
+    static boolean hasWrongClocks(long seed) {
+        return seed % 3 == 0;
+    }
+
     private boolean losesCommits() {
         return plan.seed() % 2 == 0;
     }
@@ -72,7 +80,7 @@ final class LogSimulation {
         if (queue.now() < awayUntil) {
             return Fate.REFUSED;
         }
-        return queue.now() < STORM && chance.happens(0.02) ? chance.pick(Fate.values()) : Fate.ANSWERED;
+        return queue.now() < storm && chance.happens(0.02) ? chance.pick(Fate.values()) : Fate.ANSWERED;
     }
 
     private void fault() {
@@ -86,7 +94,7 @@ final class LogSimulation {
             case 3 -> awayUntil = Math.max(awayUntil, queue.now() + chance.around(SECOND / 4));
             default -> failOver();
         }
-        if (queue.now() < STORM) {
+        if (queue.now() < storm) {
             queue.in(chance.around(plan.faultsEvery()), this::fault);
         }
     }
@@ -97,7 +105,7 @@ final class LogSimulation {
             awayUntil = queue.now() + SECOND;
             queue.in(SECOND * 6 / 10, () -> {
                 log.lose(1 + chance.below(30));
-                log.setClockBack(chance.below(SECOND / 4));
+                log.setClockBack(isClockTrue ? 0 : chance.below(SECOND / 4));
             });
         }
     }
@@ -122,6 +130,24 @@ final class LogSimulation {
         }
         assertThat(hosts.stream().map(LogSimulation::state).distinct()).as("the replicas' states").hasSize(1);
         assertThat(state(hosts.getFirst()).sessions()).allMatch(open -> isRenewed(open, calm), "is still renewed");
+        return this;
+    }
+
+    /** The same faults for an application with scheduled jobs. The database's clock is right. */
+    LogSimulation runJobs() {
+        storm = ScheduledJob.LAST_FIRING;
+        isClockTrue = true;
+        var jobs = new JobCrowd(world, history);
+        hosts.forEach(ReplicaHost::start);
+        jobs.begin();
+        queue.in(SECOND, this::fault);
+        runUntil(() -> queue.now() > storm + 5 * SECOND);
+        jobs.calmDown();
+        runUntil(() -> jobs.isQuiet() || queue.now() > storm + JobCrowd.CATCHING_UP);
+        jobs.stop();
+        runUntil(() -> jobs.hasStopped() || queue.now() > storm + JobCrowd.CATCHING_UP);
+        assertThat(jobs.hasStopped()).as("the jobs have come to rest").isTrue();
+        new LogVerdict(log.steps(), history.operations(), marks).check(jobs.record(), log::wasSilent);
         return this;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.simulation.world.Mark;
 import dev.synod.simulation.world.Marks;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,9 +46,28 @@ class LogSimulationTest {
         LongStream.rangeClosed(7, 36).forEach(LogSimulationTest::run);
     }
 
+    @Test
+    void eachFiringIsRunOrShownAlsoIfCommitsAreLost() {
+        var runs = LongStream.rangeClosed(1, 2).mapToObj(seed -> run(seed, LogSimulation::runJobs)).toList();
+
+        assertThat(runs).as("with lost commits").anyMatch(run -> run.lostAnswers() > 0);
+    }
+
+    @Test
+    @Tag("long")
+    void andSoInFortyMoreRuns() {
+        LongStream.rangeClosed(3, 62)
+                .filter(seed -> !LogSimulation.hasWrongClocks(seed))
+                .forEach(seed -> run(seed, LogSimulation::runJobs));
+    }
+
     private static LogSimulation run(long seed) {
+        return run(seed, LogSimulation::run);
+    }
+
+    private static LogSimulation run(long seed, UnaryOperator<LogSimulation> clients) {
         try {
-            return new LogSimulation(seed).run();
+            return clients.apply(new LogSimulation(seed));
         } catch (AssertionError | RuntimeException broken) {
             throw new AssertionError("seed " + seed + ": " + broken.getMessage(), broken);
         }

@@ -5,6 +5,8 @@ import dev.synod.simulation.history.History;
 import dev.synod.simulation.verdict.LogVerdict;
 import dev.synod.simulation.world.EventQueue;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +15,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** A database in virtual time. Each call is one step. It can lose its newest rows, as in a failover. */
 final class SimulatedLog implements LogStore, History.Durability {
@@ -126,6 +130,15 @@ final class SimulatedLog implements LogStore, History.Durability {
 
     List<LogVerdict.Step> steps() {
         return reference.steps();
+    }
+
+    /** Whether this time lies between two rows that are more than half the shortest time to live apart. */
+    boolean wasSilent(Instant time) {
+        long at = ChronoUnit.MICROS.between(Instant.EPOCH, time) + 999; // the state counts whole milliseconds
+        var times = rows.stream().map(kept -> kept.row().at()).collect(Collectors.toCollection(TreeSet::new));
+        Long before = times.floor(at);
+        Long after = times.higher(at);
+        return before == null || after == null || after - before > 500_000;
     }
 
     long lastRow() {

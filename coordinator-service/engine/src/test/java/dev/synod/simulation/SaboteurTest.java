@@ -90,6 +90,7 @@ class SaboteurTest {
             case SPEAKS_FOR_A_LOST_DISK -> 9;
             case SENDS_ALL_AT_ONCE -> 78;
             case FORGETS_AGES -> 2;
+            case HIDES_MISSED_FIRINGS, BLAMES_A_PAUSE -> 17;
             default -> 1;
         };
     }

@@ -6,6 +6,7 @@ import dev.synod.paxos.Founders;
 import dev.synod.paxos.Slot;
 import dev.synod.simulation.client.BrokenSidecar;
 import dev.synod.simulation.client.Crowd;
+import dev.synod.simulation.client.JobCrowd;
 import dev.synod.simulation.client.Operator;
 import dev.synod.simulation.client.Probe;
 import dev.synod.simulation.client.StaleReadProbe;
@@ -71,6 +72,7 @@ public final class Simulation {
     private final History history;
     private final HandOvers handOvers;
     private final Crowd crowd;
+    private final Optional<JobCrowd> jobs;
     private final Operator operator;
     private final Upgrader upgrader;
     private final BrokenSidecar sidecar;
@@ -121,7 +123,8 @@ public final class Simulation {
         ledger = laws.ledger();
         history = new History(queue, position -> ledger.reaches(new Slot(position.number())), marks);
         handOvers = laws.handOvers();
-        crowd = new Crowd(world, history, plan.clients());
+        jobs = Plan.hasScheduledJobs(plan.seed()) ? Optional.of(new JobCrowd(world, history)) : Optional.empty();
+        crowd = new Crowd(world, history, jobs.isPresent() ? 0 : plan.clients());
         operator = new Operator(world, history, plan);
         upgrader = new Upgrader(world, plan, operator, laws);
         sidecar = new BrokenSidecar(world);
@@ -152,8 +155,9 @@ public final class Simulation {
         upgrader.begin();
         sidecar.begin();
         crowd.begin();
+        jobs.ifPresent(JobCrowd::begin);
         new StaleReadProbe(world, history).watch();
-        runUntil(() -> world.steps() >= steps * STORMY);
+        runUntil(() -> jobs.map(JobCrowd::hasFired).orElseGet(() -> world.steps() >= steps * STORMY));
     }
 
     private void comeBackToLife() {
@@ -162,6 +166,7 @@ public final class Simulation {
         sidecar.end();
         trouble.end();
         crowd.losesNothing();
+        jobs.ifPresent(JobCrowd::calmDown);
         long repaired = queue.now();
         runUntil(() -> queue.now() >= repaired + RECOVERY);
         runUntil(() -> queue.now() >= repaired + recovery() || isReady());
@@ -171,10 +176,17 @@ public final class Simulation {
         probe.askEverywhere();
         within(probe.time(), probe::isAnswered, () -> "a command at each node: " + probe);
         runUntil(() -> world.steps() >= steps);
+        jobs.ifPresent(this::finish);
         crowd.stop();
         within(ENDING, crowd::hasStopped, () -> "clients to end");
         within(SETTLING, this::isSettled, () -> "nodes to agree: " + standings());
         judge();
+    }
+
+    private void finish(JobCrowd application) {
+        within(JobCrowd.CATCHING_UP, application::isQuiet, () -> "the jobs to have nothing to do");
+        application.stop();
+        within(ENDING, application::hasStopped, () -> "the instances of the jobs to end");
     }
 
     private long recovery() {
@@ -186,6 +198,7 @@ public final class Simulation {
         Probe reader = new Probe(world, history);
         reader.askForEvents();
         within(reader.time(), reader::isAnswered, () -> "events: " + reader);
+        jobs.map(JobCrowd::record).ifPresent(new Verdict(history, ledger, handOvers, marks)::check);
         Verdict.Found found = new Verdict(history, ledger, handOvers, marks).check(plan.clocks(), crowd.beliefs());
         unknown = found.unknown();
         Probe probe = new Probe(world, history);

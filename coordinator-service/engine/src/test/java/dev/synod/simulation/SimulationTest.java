@@ -63,6 +63,14 @@ class SimulationTest {
     }
 
     @Test
+    void eachFiringOfAScheduledJobIsRunOrShown() {
+        Report report = run(117);
+        assertUnbroken(report);
+        assertThat(report.marks().neverReached())
+                .doesNotContain(Mark.RUN_RETRIED, Mark.RUN_REQUESTED, Mark.FIRING_MADE_UP, Mark.FIRING_MISSED);
+    }
+
+    @Test
     void noLawIsBrokenInARunOfAFreshSeed() {
         long seed = new SplittableRandom().nextLong(Integer.MAX_VALUE);
         System.out.println("fresh: " + Plan.of(seed, Optional.empty()));

@@ -34,6 +34,8 @@ public enum Law {
     ALL_OR_NONE("a hold of several locks has all of them by one decree, or none"),
     NO_DEADLOCK("holds do not wait for each other in a circle"),
     ONE_RUN("a firing of a job has at most one runner at a time, and none once it is finished"),
+    RUN_OR_SHOWN("when faults end, each firing is run, or is shown as missed or failed with its true cause"),
+    TRUE_CAUSE("a missed firing shows a cause that applied at its time"),
     DURABLE("what was acknowledged stands in the ledger for ever"),
     ONCE("a request is carried out at most once"),
     NO_EFFECT("what was answered to have had no effect is not in the ledger"),

@@ -185,11 +185,11 @@ final class EventLies {
 
     // ---- what readers are shown
 
-    private interface Retelling {
+    interface Retelling {
         Object retold(Object value);
     }
 
-    private static Wiring reading(Retelling retelling) {
+    static Wiring reading(Retelling retelling) {
         return new Wiring() {
             @Override
             public Coordinator door(Machine machine, Coordinator honest) {

@@ -64,6 +64,8 @@ public enum Saboteur {
     SHOWS_SOME_OF_SEVERAL(EventLies::showsSomeOfSeveral, Law.ALL_OR_NONE),
     CROSSES_QUEUES(EventLies::crossesQueues, Law.NO_DEADLOCK),
     RUNS_TWICE(EventLies::runsTwice, Law.ONE_RUN),
+    HIDES_MISSED_FIRINGS(JobLies::hidesMissedFirings, Law.RUN_OR_SHOWN),
+    BLAMES_A_PAUSE(JobLies::blamesAPause, Law.TRUE_CAUSE),
     STUMBLES(MessageLies::stumbles, Law.STAYS_UP),
     ENDS_BY_GARBAGE(JournalLies::endsByGarbage, Law.STAYS_UP),
     EXCLUDES_SLOW_SYNCS(TimeLies::excludesSlowSyncs, Law.ENDS_IN_TIME),

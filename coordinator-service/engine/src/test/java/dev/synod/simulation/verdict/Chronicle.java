@@ -165,7 +165,7 @@ final class Chronicle {
         for (Entry entry : entries) {
             before.accept(entry, state);
             if (beginnings.contains(entry.position())) {
-                state.beginCluster(new Position(entry.position().number() + 1));
+                state.beginCluster(new Position(entry.position().number() + 1), CoordinationState.DueWork.KEPT);
             }
             if (known.through().number() < entry.position().number() - 1) {
                 known = known.raised(new Slot(entry.position().number() - 1), founding);

@@ -6,12 +6,14 @@ import dev.synod.coordination.Outcome;
 import dev.synod.coordination.name.Position;
 import dev.synod.paxos.Decree;
 import dev.synod.simulation.history.Belief;
+import dev.synod.simulation.history.JobRecord;
 import dev.synod.simulation.history.Operation;
 import dev.synod.simulation.history.Operation.Fate;
 import dev.synod.simulation.history.Operation.Result;
 import dev.synod.simulation.law.Law;
 import dev.synod.simulation.world.Marks;
 import dev.synod.simulation.world.World.Clocks;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -70,6 +72,15 @@ public final class LogVerdict {
                         .toList())
                 .check(chronicle);
         new TokenChecker().check(operations.stream().filter(LogVerdict::isGrant).toList());
+    }
+
+    /**
+     * Judges the firings of scheduled jobs by the commits that the database has kept.
+     *
+     * @param wasSilent whether it has no row from about this time. No instance has reached it then
+     */
+    public void check(JobRecord jobs, Predicate<Instant> wasSilent) {
+        new JobChecker(chronicle, operations, jobs, wasSilent, marks).check();
     }
 
     /** The Lamport time in such a command's context is lowered when it is applied. */

@@ -10,6 +10,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.simulation.client.RunUser;
 import dev.synod.simulation.history.Operation;
 import dev.synod.simulation.history.Operation.Result;
+import dev.synod.simulation.history.ScheduledJob;
 import dev.synod.simulation.law.Law;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -96,6 +97,9 @@ final class RunChecker {
     }
 
     private void see(RunView run, Operation operation) {
+        if (ScheduledJob.isOne(run.job())) {
+            return; // its runs are repeated on request: see JobTruth
+        }
         List<Object> key = List.of(run.job(), run.firing());
         RunView before = claims.computeIfAbsent(key, unknown -> new TreeMap<>())
                 .putIfAbsent(run.claimed().number(), run);

@@ -5,6 +5,7 @@ import dev.synod.coordination.name.LockName;
 import dev.synod.coordination.state.StateHash;
 import dev.synod.simulation.history.Belief;
 import dev.synod.simulation.history.History;
+import dev.synod.simulation.history.JobRecord;
 import dev.synod.simulation.history.Operation;
 import dev.synod.simulation.law.HandOvers;
 import dev.synod.simulation.law.Ledger;
@@ -58,6 +59,11 @@ public final class Verdict {
         }
         int unknown = new ModelChecker(chronicle, operations, marks).check();
         return new Found(unknown, digest, operations.size());
+    }
+
+    /** Throws if a firing of a scheduled job was neither run nor shown as it should be. */
+    public void check(JobRecord jobs) {
+        new JobChecker(Chronicle.of(ledger), history.operations(), jobs, time -> false, marks).check();
     }
 
     /** Compares the digests that nodes told with those of the ledger at the same positions. */

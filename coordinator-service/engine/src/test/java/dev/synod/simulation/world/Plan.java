@@ -76,7 +76,9 @@ public record Plan(
         Chance chance = new Chance(seed, Chance.Concern.PLAN, 0);
         int drawn = chance.pick(1, 3, 3, 3, 3, 3, 3, 5, 5, 5);
         int clients = (int) chance.between(5, 10);
-        World.Clocks clocks = chance.happens(0.6) ? World.Clocks.WITHIN_BOUND : World.Clocks.WRONG;
+        World.Clocks clocks = chance.happens(0.6) || hasScheduledJobs(seed)
+                ? World.Clocks.WITHIN_BOUND
+                : World.Clocks.WRONG;
         boolean narrow = chance.happens(0.2);
         long faultsEvery = chance.pick(100_000_000L, 250_000_000L, 600_000_000L, 1_500_000_000L);
         Company company = new Company(
@@ -123,6 +125,14 @@ public record Plan(
         return new Chance(seed, Chance.Concern.PLAN, 1).happens(0.25);
     }
 
+    /**
+     * Whether the clients are an application with scheduled jobs. They are in 1 run of 20. Which firings were missed is
+     * a question of time, so in such a run the wall clocks are right, and the rates within their bound.
+     */
+    public static boolean hasScheduledJobs(long seed) {
+        return seed % 20 == 17;
+    }
+
     /** The settings of a node that also knows the voters of this configuration by their addresses. */
     public static NodeSettings telling(NodeSettings settings, Configuration latest) {
         return new NodeSettings(
@@ -165,6 +175,7 @@ public record Plan(
                 + (limits.equals(NARROW) ? "narrow" : "alpha " + limits.inFlight() + " " + limits.ledger()
                         + (largestMessage() < Long.MAX_VALUE ? " small messages" : ""))
                 + " faults-every=" + faultsEvery / 1_000_000 + "ms changes=" + company.changes() + " observers="
-                + company.observers() + (isUpgraded() ? " upgraded" : "");
+                + company.observers() + (isUpgraded() ? " upgraded" : "")
+                + (hasScheduledJobs(seed) ? " scheduled-jobs" : "");
     }
 }

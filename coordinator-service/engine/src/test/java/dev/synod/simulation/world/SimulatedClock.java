@@ -16,6 +16,7 @@ public final class SimulatedClock implements NodeClock {
     private double rate;
     private long jumped;
     private long ahead;
+    private boolean isWallTrue;
 
     /**
      * A clock.
@@ -47,7 +48,17 @@ public final class SimulatedClock implements NodeClock {
 
     @Override
     public Instant wall() {
-        return MIDNIGHT.plusNanos(nanos() + jumped);
+        return isWallTrue ? trueTime(instant()) : MIDNIGHT.plusNanos(nanos() + jumped);
+    }
+
+    /** What a wall clock that is right reads at this virtual time. */
+    public static Instant trueTime(long instant) {
+        return MIDNIGHT.plusNanos(instant);
+    }
+
+    /** From now on its wall-clock time is right, whatever its rate is and whatever jumps. */
+    void keepWallTrue() {
+        isWallTrue = true;
     }
 
     public double rate() {

@@ -119,6 +119,9 @@ public final class World {
     private Machine place(NodeSettings settings, Machine.Kind kind, Chance clockChance) {
         long origin = clockChance.between(-1_000_000_000_000L, 1_000_000_000_000L);
         SimulatedClock clock = new SimulatedClock(queue, origin, scene.clocks().rate(clockChance));
+        if (Plan.hasScheduledJobs(scene.seed())) {
+            clock.keepWallTrue();
+        }
         Machine machine = new Machine(this, scene.wiring().settings(settings), clock, kind);
         machines.add(machine);
         byId.put(machine.id(), machine);
