@@ -103,7 +103,10 @@ final class PartitionMember implements Partitions.Membership {
         var byName = new TreeMap<String, String>();
         for (var key : offered) {
             var name = context.asName().apply(prefix + key);
-            if (key.isEmpty() || !NAME.matcher(name).matches()) {
+            if (key.isEmpty()) {
+                throw new IllegalArgumentException("a key of " + written + " is empty");
+            }
+            if (!NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException("the key '" + key + "' of " + written + " must be 1 to "
                         + (200 - prefix.length()) + " of the characters A-Z a-z 0-9 . _ : -");
             }

@@ -19,6 +19,7 @@ import dev.synod.spring.fence.StaleFencingTokenException;
 import dev.synod.test.Town.Instance;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -254,6 +255,22 @@ class PartitionedTest {
                 .containsExactlyInAnyOrder("revoked y", "assigned Müller & Co", "assigned v", "assigned w");
         assertThat(tokens()).containsEntry("x", kept);
         assertThat(log.getAll().split("has not given the keys of tenants", -1)).as("once each").hasSize(3);
+    }
+
+    @Test
+    void anEmptyOrOddKeyOfABeanCostsTheOthersNothing(CapturedOutput log) {
+        var instance = starts("a", "tenants=x");
+        var odd = List.of(" ", "..", "a/b?c#d%", "x:partitions:y", "\0\n", "sha256-", "é".repeat(5_000), "y");
+        var given = new ArrayList<>(odd);
+        given.addAll(Arrays.asList("", null));
+
+        instance.bean(Tenants.class).keys = given;
+        town.advance(Duration.ofSeconds(10));
+
+        assertThat(called(instance)).containsExactlyInAnyOrderElementsOf(odd);
+        assertThat(log.getAll())
+                .containsOnlyOnce("keys of tenants that are null or empty: 2 of 10")
+                .doesNotContain("has not given the keys");
     }
 
     @Test

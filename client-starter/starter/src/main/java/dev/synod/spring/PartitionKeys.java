@@ -6,6 +6,9 @@ import java.util.Collection;
 @FunctionalInterface
 public interface PartitionKeys {
 
-    /** All keys of the group, in any order. Each is some text that is not empty. If this throws, the last keys stay. */
+    /**
+     * All keys of the group, in any order. Each is any text; null and the empty text are left out. If this throws, the
+     * last keys stay.
+     */
     Collection<String> keys();
 }

@@ -3,17 +3,26 @@ package dev.synod.spring.aop;
 import dev.synod.api.setting.SettingValues;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.expression.BeanExpressionContextAccessor;
 import org.springframework.context.expression.BeanFactoryAccessor;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.context.expression.EnvironmentAccessor;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.expression.AccessException;
 import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.PropertyAccessor;
@@ -27,6 +36,8 @@ import org.springframework.expression.spel.support.StandardTypeLocator;
  * <code>${setting}</code> and <code>#{&#64;bean.property}</code>.
  */
 public final class AnnotationTexts {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:{}]+)(:[^{}]*)?}");
 
     private final ConfigurableBeanFactory beans;
 
@@ -53,6 +64,45 @@ public final class AnnotationTexts {
      */
     public String constant(String text, Method method) {
         return resolved(text, method, this::constant);
+    }
+
+    /**
+     * Resolves one text of an attribute with several values. It may have commas between them, or be the placeholder of
+     * a list, whose entries stay as they are. Empty values are left out.
+     *
+     * @throws MisusedAnnotationException as {@link #constant(String, Method)}, and if it is no such list
+     */
+    public List<String> values(String attribute, String text, Method method) {
+        try {
+            return listBehind(text.strip()).orElseGet(() -> ListText.entries(constant(text, method))).stream()
+                    .filter(value -> !value.isEmpty())
+                    .toList();
+        } catch (IllegalArgumentException | BindException e) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has " + attribute + " = '" + text + "', which is no list of texts: " + e.getMessage(),
+                    "Write commas between the entries, as in north,south. Or make the setting a list in YAML, whose"
+                            + " entries may be any text.");
+        }
+    }
+
+    /** Spring has a list as {@code name[0]} and so on, which no placeholder finds. The first source with it counts. */
+    private Optional<List<String>> listBehind(String text) {
+        var placeholder = PLACEHOLDER.matcher(text);
+        var settings = beans.getBeanProvider(ConfigurableEnvironment.class).getIfUnique();
+        if (settings == null || !placeholder.matches()) {
+            return Optional.empty();
+        }
+        var name = ConfigurationPropertyName.adapt(placeholder.group(1), '.');
+        for (var source : ConfigurationPropertySources.get(settings)) {
+            if (source.getConfigurationProperty(name) != null) {
+                break;
+            }
+            if (source.getConfigurationProperty(name.append("[0]")) != null) {
+                return Optional.of(Binder.get(settings).bind(name, Bindable.listOf(String.class)).get());
+            }
+        }
+        return Optional.empty();
     }
 
     private static String resolved(String text, Method method, UnaryOperator<String> resolver) {

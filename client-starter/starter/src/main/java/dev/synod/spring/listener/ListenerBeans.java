@@ -18,6 +18,7 @@ import dev.synod.spring.listener.SynodListenerProperties.Place;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -99,18 +100,20 @@ final class ListenerBeans implements SmartInitializingSingleton, ElectionUser {
     }
 
     private List<String> types(Method method, CausalListener annotation) {
-        var types = Stream.of(annotation.types()).map(texts::constant).map(String::strip).toList();
-        if (types.stream().anyMatch(type -> type.isEmpty() || type.contains("${"))) {
-            throw new MisusedAnnotationException(
-                    method,
-                    "has the types " + types + ", of which one is empty or names an unknown setting",
-                    "Name each type, as in types = {\"order.placed\", \"payment.*\"}.");
+        var types = new LinkedHashSet<String>();
+        for (var text : annotation.types()) {
+            var named = texts.values("types", text, method);
+            if (named.isEmpty() || named.stream().anyMatch(type -> type.contains("${"))) {
+                throw new MisusedAnnotationException(
+                        method,
+                        "has the types " + List.of(annotation.types())
+                                + ", of which one is empty or names an unknown setting",
+                        "Name each type, as in types = {\"order.placed\", \"payment.*\"}.");
+            }
+            types.addAll(named);
+            types.add(text); // a type may contain a comma
         }
-        // As people write a list in a setting. The whole text stays, since a type may contain a comma.
-        return types.stream()
-                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.split(",")).map(String::strip)))
-                .distinct()
-                .toList();
+        return List.copyOf(types);
     }
 
     private Optional<Listener.Poison> poison(Method method, CausalListener annotation, String topic, String name) {

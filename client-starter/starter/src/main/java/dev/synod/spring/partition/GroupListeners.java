@@ -37,7 +37,7 @@ final class GroupListeners implements PartitionListener {
         for (var bean : heard == null ? List.<PartitionListener>of() : heard) {
             try {
                 under(partition, () -> bean.revoked(partition));
-            } catch (Exception e) { // the other beans must stop too; Kotlin throws checked exceptions
+            } catch (Exception | Error e) { // the other beans must stop too; Kotlin throws checked exceptions
                 LoggerFactory.getLogger(GroupListeners.class)
                         .error("{} failed to give up {}", bean.getClass().getName(), partition.name(), e);
             }

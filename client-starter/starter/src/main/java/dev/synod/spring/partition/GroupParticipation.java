@@ -11,6 +11,7 @@ import dev.synod.client.Timers;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.partition.PartitionRegistry.Ports;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 
 /** This process's part in one group of partitions, from the moment the application is ready until it shuts down. */
 final class GroupParticipation {
@@ -173,6 +175,8 @@ final class GroupParticipation {
         /** The last failure of the bean in the log, which is repeated only if it changes. */
         private volatile String failure = "";
 
+        private volatile int leftOut;
+
         Started(Ports ports, KeySource keys) {
             this.ports = ports;
             this.keys = keys;
@@ -200,7 +204,7 @@ final class GroupParticipation {
 
         private void ask(KeySource.OfBean from) {
             try {
-                offer(List.copyOf(ports.beans().getBean(from.type()).keys()));
+                offer(usable(ports.beans().getBean(from.type()).keys(), from));
                 failure = "";
             } catch (Exception | Error e) { // Kotlin throws checked exceptions too
                 if (!e.toString().equals(failure)) {
@@ -214,6 +218,18 @@ final class GroupParticipation {
                     refresh = ports.timers().after(from.every(), this::askSoon);
                 }
             }
+        }
+
+        /** One row without a name must not cost the other keys their owners. */
+        private List<String> usable(Collection<String> given, KeySource.OfBean from) {
+            var usable = given.stream().filter(StringUtils::hasLength).toList();
+            int now = given.size() - usable.size();
+            if (now > 0 && now != leftOut) {
+                LOG.warn("{} has given keys of {} that are null or empty: {} of {}. Nobody works on these, and the"
+                        + " others are not affected", from.type().getName(), name, now, given.size());
+            }
+            leftOut = now;
+            return usable;
         }
 
         private void offer(List<String> known) {

@@ -48,15 +48,13 @@ sealed interface KeySource {
                     "Let the bean implement PartitionKeys, and name its class in keysFrom.");
         }
         var keys = Stream.of(annotation.keys())
-                .flatMap(text -> Stream.of(texts.constant(text, method).split(",", -1)))
-                .map(String::strip)
-                .filter(key -> !key.isEmpty())
+                .flatMap(text -> texts.values("keys", text, method).stream())
                 .collect(Collectors.toSet());
         if (keys.isEmpty() || keys.stream().anyMatch(key -> key.contains("${"))) {
             throw new MisusedAnnotationException(
                     method,
                     "has keys = '" + String.join(",", annotation.keys()) + "', which names no keys",
-                    "Write them, or define the setting as one text with commas between them: acme,globex.");
+                    "Write them, or define the setting as a list, or with commas between them: acme,globex.");
         }
         return new Fixed(keys);
     }
