@@ -96,12 +96,17 @@ public final class CurrentLease {
      * @throws IllegalStateException if there is none
      */
     public static Partition partition() {
+        return innermostPartition().orElseThrow(() -> missing("partition", "@Partitioned"));
+    }
+
+    /** As {@link #partition}; empty if there is none. */
+    public static Optional<Partition> innermostPartition() {
         for (var scope = CURRENT.get(); scope != null; scope = scope.outer()) {
             if (scope.lease() instanceof Partition partition) {
-                return partition;
+                return Optional.of(partition);
             }
         }
-        throw missing("partition", "@Partitioned");
+        return Optional.empty();
     }
 
     private static IllegalStateException missing(String lease, String annotations) {

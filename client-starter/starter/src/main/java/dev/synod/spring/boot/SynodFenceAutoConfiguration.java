@@ -43,6 +43,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Configures fencing in the application's database, if it has one. */
 @AutoConfiguration(
@@ -76,8 +77,9 @@ public final class SynodFenceAutoConfiguration {
             ConfigurableListableBeanFactory beans, ObjectProvider<SynodProperties> properties, Environment settings) {
         UnaryOperator<String> inNamespace = name ->
                 properties.stream().map(one -> one.naming(settings).job(name)).findFirst().orElse(name);
+        var ttl = SingletonSupplier.of(() -> properties.stream().map(SynodProperties::ttl).findFirst());
         return advisor(
-                FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans), inNamespace),
+                FencedInterceptor.inside(new FenceGuards(beans), new AnnotationTexts(beans), inNamespace, ttl::obtain),
                 Ordered.LOWEST_PRECEDENCE);
     }
 

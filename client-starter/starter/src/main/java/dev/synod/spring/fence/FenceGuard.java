@@ -192,7 +192,7 @@ public final class FenceGuard {
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
      */
     public void guard(String name, long fencingToken) {
-        guard(name, fencingToken, boundConnection(), Optional.empty());
+        guard(name, fencingToken, boundConnection(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -200,8 +200,14 @@ public final class FenceGuard {
      *
      * @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own
      * @param raise what this call has stored just before it began a writing transaction
+     * @param limit for the time between the last check and the commit
      */
-    void guard(String name, long fencingToken, @Nullable Object ofCaller, Optional<Raise> raise) {
+    void guard(
+            String name,
+            long fencingToken,
+            @Nullable Object ofCaller,
+            Optional<Raise> raise,
+            Optional<IdleLimit> limit) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
@@ -222,7 +228,7 @@ public final class FenceGuard {
             var inSameDatabase = raise.filter(left -> !hasJoined && left.key().equals(row.key()));
             var reliable = inSameDatabase.filter(Raise::isInOnlyTable);
             int isolation = inSameDatabase.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
-            var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable);
+            var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable, limit);
             boolean isAcross = hasJoined && mayGoToAnotherTransaction(lastCheck);
             if (reliable.isEmpty() && (stored.mustStoreFirst(row, isolation) || row.look().orElse(0) < fencingToken)) {
                 row.raise();
@@ -233,12 +239,12 @@ public final class FenceGuard {
                         .ifPresent(stored::addAfterCommit);
             }
             if (isAcross) {
-                checkEarly(row, lastCheck, holder);
+                checkEarly(row, lastCheck.withoutLimit(), holder);
                 return;
             }
             TransactionSynchronizationManager.registerSynchronization(lastCheck);
             if (hasJoined && ListenerPhase.hasCommitBegun()) { // a new transaction saves the walk of the stack
-                lastCheck.beforeCommit(TransactionSynchronizationManager.isCurrentTransactionReadOnly());
+                lastCheck.check(TransactionSynchronizationManager.isCurrentTransactionReadOnly(), true);
             }
         });
     }
@@ -336,22 +342,44 @@ public final class FenceGuard {
      *
      * @param raise present if the transaction has not looked at the row
      */
-    private record BeforeCommit(FenceGuard guard, String name, long fencingToken, int isolation, Optional<Raise> raise)
+    private record BeforeCommit(
+            FenceGuard guard,
+            String name,
+            long fencingToken,
+            int isolation,
+            Optional<Raise> raise,
+            Optional<IdleLimit> limit)
             implements TransactionSynchronization {
+
+        /** For a check that may come long before the commit. */
+        BeforeCommit withoutLimit() {
+            return new BeforeCommit(guard, name, fencingToken, isolation, raise, Optional.empty());
+        }
 
         @Override
         public void beforeCommit(boolean readOnly) {
-            // A read-only transaction needs no check, and must not lock rows.
-            if (!readOnly) {
-                guard.inTransaction(connection -> {
-                    var row = new GuardRow(connection, guard.schema, name, fencingToken);
-                    if (guard.rewriteInGalera(row)) {
-                        LockedRow.note(guard.dataSource, name);
-                    }
-                    raise.ifPresentOrElse(left -> row.confirm(isolation, left), () -> row.confirm(isolation));
-                });
-                LockedRow.noteCheck(guard.dataSource, name, fencingToken);
+            check(readOnly, limit.isPresent() && IdleLimit.isFollowedByApplication(this));
+        }
+
+        /** @param isFollowed whether code of the application runs between this check and the commit */
+        void check(boolean readOnly, boolean isFollowed) {
+            if (readOnly) {
+                return; // it needs no check, and must not lock rows
             }
+            withRow(row -> {
+                if (guard.rewriteInGalera(row)) {
+                    LockedRow.note(guard.dataSource, name);
+                }
+                limit.filter(any -> !isFollowed).ifPresent(row::limitWithCheck);
+                raise.ifPresentOrElse(left -> row.confirm(isolation, left), () -> row.confirm(isolation));
+            });
+            LockedRow.noteCheck(guard.dataSource, name, fencingToken);
+            limit.filter(any -> isFollowed)
+                    .ifPresent(late -> IdleLimit.afterListeners(() -> withRow(row -> row.limit(late))));
+        }
+
+        private void withRow(Consumer<GuardRow> work) {
+            guard.inTransaction(connection -> work.accept(new GuardRow(connection, guard.schema, name, fencingToken)));
         }
 
         @Override

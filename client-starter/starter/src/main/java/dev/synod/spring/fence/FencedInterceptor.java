@@ -11,10 +11,12 @@ import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.transaction.CallerScope;
 import dev.synod.spring.transaction.EarlierReads;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
@@ -36,9 +38,14 @@ public sealed interface FencedInterceptor extends FencingAdvice {
      * Checks the token in the transaction, and again before its commit.
      *
      * @param inNamespace gives the name that a job or an election has in the cluster
+     * @param ttl gives that of the session; empty if the application has none
      */
-    static FencedInterceptor inside(FenceGuards guards, AnnotationTexts texts, UnaryOperator<String> inNamespace) {
-        return new Inside(guards, new FencedNames(texts), new RowUsers(texts, inNamespace));
+    static FencedInterceptor inside(
+            FenceGuards guards,
+            AnnotationTexts texts,
+            UnaryOperator<String> inNamespace,
+            Supplier<Optional<Duration>> ttl) {
+        return new Inside(guards, new FencedNames(texts), new RowUsers(texts, inNamespace), ttl);
     }
 
     private static Method method(MethodInvocation call) {
@@ -135,7 +142,8 @@ public sealed interface FencedInterceptor extends FencingAdvice {
     }
 
     /** The interceptor inside the transaction. */
-    record Inside(FenceGuards guards, FencedNames names, RowUsers rows) implements FencedInterceptor {
+    record Inside(FenceGuards guards, FencedNames names, RowUsers rows, Supplier<Optional<Duration>> ttl)
+            implements FencedInterceptor {
 
         @Override
         public void check(Method method, Class<?> target) {
@@ -154,8 +162,9 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var entry = ((ProxyMethodInvocation) call).getUserAttribute(Outside.ENTRY) instanceof Outside.Entry given
                     ? given
                     : new Outside.Entry(null, Map.of());
-            explained(lease, () -> tokens.forEach((name, token) ->
-                    guard.guard(name, token, entry.ofCaller(), Optional.ofNullable(entry.unsynced().get(name)))));
+            var limit = ttl.get().map(IdleLimit::new);
+            explained(lease, () -> tokens.forEach((name, token) -> guard.guard(
+                    name, token, entry.ofCaller(), Optional.ofNullable(entry.unsynced().get(name)), limit)));
             if (names.refreshes(method)) {
                 EarlierReads.refresh(tokens);
             }

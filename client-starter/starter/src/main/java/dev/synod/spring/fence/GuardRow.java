@@ -1,11 +1,15 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.aop.CurrentLease;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.springframework.dao.CannotAcquireLockException;
@@ -28,6 +32,12 @@ final class GuardRow {
 
     /** The error code of MySQL and MariaDB. Its SQL state is the one that PostgreSQL has for a changed row. */
     private static final int DEADLOCK = 1213;
+
+    /** How many seconds the owner of a key waits for the row. Its other keys wait as long. */
+    private static final int WAIT_OF_KEY = 2;
+
+    /** The SQL states of a statement that its timeout has ended: in PostgreSQL, and in MySQL and MariaDB. */
+    private static final Set<String> CANCELLED = Set.of("57014", "70100");
 
     private static final String READ_ONLY_TRANSACTION = "25006";
     private static final String NOT_SERIALIZABLE = "40001";
@@ -56,6 +66,9 @@ final class GuardRow {
     private final boolean isQualified;
     private final String name;
     private final long token;
+    private final boolean isOfKey = CurrentLease.innermostPartition().isPresent();
+
+    private Optional<IdleLimit> idleLimit = Optional.empty();
 
     GuardRow(Connection connection, TableSchema schema, String name, long token) {
         if (token < 1) {
@@ -66,6 +79,35 @@ final class GuardRow {
         this.isQualified = schema.name().isPresent();
         this.name = name;
         this.token = token;
+    }
+
+    /** Lets the checks that follow set this limit, in their own statements. Only PostgreSQL has one. */
+    void limitWithCheck(IdleLimit limit) {
+        inDatabase(() -> idleLimit = Dialect.of(connection) == Dialect.POSTGRESQL ? Optional.of(limit) : idleLimit);
+    }
+
+    /** Sets the limit by a statement of its own. */
+    void limit(IdleLimit limit) {
+        inDatabase(() -> {
+            if (Dialect.of(connection) == Dialect.POSTGRESQL) {
+                try (var statement = connection.createStatement()) {
+                    statement.execute("select " + limit.sql());
+                }
+            }
+        });
+    }
+
+    /** Reads these columns, and keeps other transactions from changing the row until this transaction ends. */
+    private String locking(String columns) throws SQLException {
+        return "select " + columns + idleLimit.map(limit -> ", " + limit.sql()).orElse("") + " from " + table
+                + " where name = ?" + Dialect.of(connection).lock;
+    }
+
+    /** H2 would keep the timeout for the whole connection, and ends each wait for a row by itself. */
+    private void boundWait(PreparedStatement write) throws SQLException {
+        if (isOfKey && Dialect.of(connection) != Dialect.H2) {
+            write.setQueryTimeout(WAIT_OF_KEY);
+        }
     }
 
     /** Stores the token if the row has a smaller one or is missing. The row stays locked until the transaction ends. */
@@ -105,6 +147,7 @@ final class GuardRow {
             statement.setLong(2, token);
             statement.setString(3, name);
             statement.setLong(4, token);
+            boundWait(statement);
             try (var answer = statement.executeQuery()) {
                 if (!answer.next()) {
                     return Optional.empty();
@@ -125,8 +168,7 @@ final class GuardRow {
 
     /** Locks the row, and returns whether it is the one that a raise has left. */
     private boolean isAsLeftBy(Raise raise) {
-        try (var statement = connection.prepareStatement(
-                "select token, raised_at from " + table + " where name = ?" + Dialect.POSTGRESQL.lock)) {
+        try (var statement = connection.prepareStatement(locking("token, raised_at"))) {
             statement.setString(1, name);
             try (var answer = statement.executeQuery()) {
                 if (!answer.next()) {
@@ -173,13 +215,13 @@ final class GuardRow {
                 write(dialect.raise(table), true);
             }
         }
-        require(read(dialect.confirm(table)));
+        require(read(locking("token")));
     }
 
     /** Requires that the row has no larger token until this transaction ends. Replaces a smaller one. */
     void check() {
         inDatabase(() -> {
-            var current = read(Dialect.of(connection).confirm(table));
+            var current = read(locking("token"));
             if (current.isPresent() && current.getAsLong() >= token) {
                 require(current);
             } else {
@@ -282,6 +324,7 @@ final class GuardRow {
             if (onlyIfLarger) {
                 statement.setLong(3, token);
             }
+            boundWait(statement);
             return statement.executeUpdate();
         }
     }
@@ -304,6 +347,10 @@ final class GuardRow {
     }
 
     private DataAccessException translated(SQLException failed) {
+        boolean isLate = failed instanceof SQLTimeoutException || CANCELLED.contains("" + failed.getSQLState());
+        if (isOfKey && isLate) {
+            return new GuardRowLockedException(name, failed);
+        }
         var translated = TRANSLATOR.translate("guard row", null, failed);
         if (translated instanceof BadSqlGrammarException) {
             return new InvalidDataAccessResourceUsageException(
@@ -403,11 +450,6 @@ final class GuardRow {
                     throw new IllegalStateException("@Fenced does not support the database " + product
                             + ": use PostgreSQL, H2, MySQL or MariaDB");
             };
-        }
-
-        /** Reads the row's token, and keeps other transactions from changing it until this transaction ends. */
-        String confirm(String table) {
-            return look(table) + lock;
         }
 
         /**

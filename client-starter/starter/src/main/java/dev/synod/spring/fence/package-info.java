@@ -5,7 +5,8 @@
  * work, it checks the row again, with a shared lock that it keeps until the commit. If a holder pauses before this
  * check, the next holder can update the row, and the paused one cannot commit any more. If it pauses between the check
  * and the commit, it may still commit; the next holder then waits for the row's lock, and afterwards reads what was
- * written. If holders stored their tokens only at the end, the next one could read too early.
+ * written. If holders stored their tokens only at the end, the next one could read too early. {@link IdleLimit} ends
+ * that wait.
  *
  * <p>Door: {@link FenceGuard}, {@link FenceFilter}. Imports: {@code spring}, {@code spring.aop},
  * {@code spring.transaction}, {@code client}, Spring's JDBC, JPA and web.

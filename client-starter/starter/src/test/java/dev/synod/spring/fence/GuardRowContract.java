@@ -3,6 +3,8 @@ package dev.synod.spring.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.client.Partition;
+import dev.synod.spring.aop.CurrentLease;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -119,6 +121,28 @@ abstract class GuardRowContract {
         }
         guard.raise(name, 2);
         assertThat(token()).isEqualTo(2);
+    }
+
+    @Test
+    void theOwnerOfAKeyDoesNotWaitLongForAPausedOne() throws SQLException {
+        guard.raise(name, 1);
+        var key = (Partition) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Partition.class}, (proxy, method, arguments) -> name);
+        try (var paused = transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+            row(paused, name, 1).confirm(Connection.TRANSACTION_READ_COMMITTED);
+
+            var next = CompletableFuture.runAsync(() -> CurrentLease.with(key, () -> {
+                guard.raise(name, 2);
+                return true;
+            }));
+
+            assertThat(next)
+                    .failsWithin(8, TimeUnit.SECONDS)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(GuardRowLockedException.class);
+            paused.rollback();
+        }
+        assertThat(token()).isEqualTo(1);
     }
 
     /** InnoDB locks the gap between two names if a statement looks for a row that is missing. */
