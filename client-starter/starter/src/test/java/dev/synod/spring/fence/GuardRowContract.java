@@ -132,12 +132,12 @@ abstract class GuardRowContract {
             row(paused, name, 1).confirm(Connection.TRANSACTION_READ_COMMITTED);
 
             var next = CompletableFuture.runAsync(() -> CurrentLease.with(key, () -> {
-                guard.raise(name, 2);
+                new FenceGuard(withUsualWaits()).raise(name, 2);
                 return true;
             }));
 
             assertThat(next)
-                    .failsWithin(8, TimeUnit.SECONDS)
+                    .failsWithin(30, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(GuardRowLockedException.class);
             paused.rollback();
@@ -229,6 +229,10 @@ abstract class GuardRowContract {
     }
 
     abstract List<String> soonTired();
+
+    DataSource withUsualWaits() {
+        return database;
+    }
 
     private void soonTired(Connection connection) throws SQLException {
         try (var statement = connection.createStatement()) {

@@ -13,6 +13,11 @@ class H2GuardRowTest extends GuardRowContract {
     }
 
     @Override
+    DataSource withUsualWaits() {
+        return new DriverManagerDataSource("jdbc:h2:mem:guard");
+    }
+
+    @Override
     List<String> soonTired() {
         return List.of("set lock_timeout 50");
     }
