@@ -21,6 +21,8 @@ class LawsTest {
     private static final List<String> GUARD_ROWS = List.of("FENCED", "NO_LOST_UPDATE");
     private static final List<String> ELECTIONS = List.of("TOKEN_GROWS", "ONE_LEADER", "TERM_GROWS");
     private static final List<String> PARTITIONS = List.of("FINISHED_FIRST", "ALL_OWNED", "EVEN", "NO_NEEDLESS_MOVE");
+    private static final List<String> KEY_FIRINGS =
+            List.of("KEY_COMMITS_ONCE", "KEY_FIRING_KEPT", "KEY_CATCHES_UP", "NEW_KEY_WAITS");
     private static final List<String> MANY_LOCKS =
             List.of("ONE_HOLDER", "ALL_OR_NONE", "TOKEN_GROWS", "FIFO", "NO_DEADLOCK", "WITHHELD");
     private static final List<String> RUNS = List.of(
@@ -72,6 +74,7 @@ class LawsTest {
                         laws("TimedHolds", "MCTimedHolds", TIMED_HOLDS),
                         laws("Elections", "MCElections", ELECTIONS),
                         laws("Partitions", "MCPartitions", PARTITIONS),
+                        laws("KeyFirings", "MCKeyFirings", KEY_FIRINGS),
                         laws("ManyLocks", "MCManyLocks", MANY_LOCKS),
                         laws("ManyLocks", "MCRing", MANY_LOCKS),
                         laws("Runs", "MCRuns", RUNS),
@@ -105,6 +108,7 @@ class LawsTest {
                         TIMED_HOLDS,
                         ELECTIONS,
                         PARTITIONS,
+                        KEY_FIRINGS,
                         MANY_LOCKS,
                         RUNS,
                         REPEATED_RUNS,

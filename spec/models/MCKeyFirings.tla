@@ -1,0 +1,4 @@
+---------------------------- MODULE MCKeyFirings ----------------------------
+(* One key, with three owners and three firings. *)
+EXTENDS KeyFirings
+=============================================================================
