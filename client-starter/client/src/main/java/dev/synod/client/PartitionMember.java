@@ -1,10 +1,14 @@
 package dev.synod.client;
 
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
+import dev.synod.api.KeyFiringsRequest.KeyReport;
 import dev.synod.api.PartitionGroup;
 import dev.synod.api.PartitionGroup.KeyOffer;
 import dev.synod.api.PartitionNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +45,15 @@ final class PartitionMember implements Partitions.Membership {
     /** Nothing reports that another group has made room. */
     private static final Duration WITHOUT_ROOM = Duration.ofSeconds(1);
 
+    /** Nothing reports that the last session with another count has ended. */
+    private static final Duration WITH_OTHER_COUNT = Duration.ofSeconds(1);
+
     private final String written;
 
     /** The group's name in the cluster. */
     private final String group;
 
+    private final Optional<KeyCount> count;
     private final PartitionListener listener;
     private final SessionPartitions.Context context;
     private final CompletableFuture<?> predecessor;
@@ -72,11 +80,13 @@ final class PartitionMember implements Partitions.Membership {
     /** @param predecessor completes when the work of this process's earlier membership in the group has ended */
     PartitionMember(
             String written,
+            Optional<KeyCount> count,
             PartitionListener listener,
             SessionPartitions.Context context,
             CompletableFuture<?> predecessor) {
         this.written = written;
         group = context.names().naming().prefix() + written;
+        this.count = count;
         this.listener = listener;
         this.context = context;
         this.predecessor = predecessor;
@@ -132,6 +142,16 @@ final class PartitionMember implements Partitions.Membership {
     }
 
     @Override
+    public KeyFirings report(String method, String schedule, List<KeyReport> reports) {
+        Optional<String> session;
+        synchronized (this) {
+            session = claims.map(mine -> mine.session().session());
+        }
+        var request = new KeyFiringsRequest(session, Optional.of(schedule), Optional.of(new ArrayList<>(reports)));
+        return context.client().reportKeys(group, method, request);
+    }
+
+    @Override
     public CompletableFuture<?> settled() {
         return settled.copy();
     }
@@ -158,13 +178,37 @@ final class PartitionMember implements Partitions.Membership {
 
     /** Joins the group in the current session, unless it has. */
     void begin() {
-        var unused = predecessor.thenRunAsync(this::joinInSession, context.executor());
+        var unused = predecessor.thenRunAsync(
+                () -> context.keeper().living().ifPresent(this::joinIfAllowed), context.executor());
     }
 
-    private void joinInSession() {
+    private void joinIfAllowed(ActiveSession session) {
+        if (hasLeft() || !session.isAlive()) {
+            return;
+        }
+        try {
+            var obstacle = count.flatMap(declared -> declared.obstacle(session.session()));
+            if (obstacle.isEmpty()) {
+                joinIn(session);
+                return;
+            }
+            if (!obstacle.get().equals(refusal)) {
+                refusal = obstacle.get();
+                LOG.warn("{} Unless a deployment is changing the count, give all instances the same one", refusal);
+            }
+            settled.complete(true); // its share is nothing
+        } catch (RuntimeException | Error e) {
+            if (!isWorthRepeating(session, e, true)) {
+                return;
+            }
+        }
+        later(WITH_OTHER_COUNT, () -> joinIfAllowed(session));
+    }
+
+    private void joinIn(ActiveSession session) {
         KeyClaims begun;
         synchronized (this) {
-            var living = context.keeper().living();
+            var living = context.keeper().living().filter(session::equals);
             if (hasLeft || living.isEmpty() || claims.map(KeyClaims::session).equals(living)) {
                 return;
             }
@@ -243,21 +287,27 @@ final class PartitionMember implements Partitions.Membership {
         }
     }
 
-    /** Logs no exceptions of other libraries, whose messages may contain secrets. */
     private void failed(KeyClaims mine, Throwable failure) {
+        if (isWorthRepeating(mine.session(), failure, mine.isOpen())) {
+            later(AFTER_FAILURE, () -> read(mine));
+        }
+    }
+
+    /** Logs no exceptions of other libraries, whose messages may contain secrets. */
+    private boolean isWorthRepeating(ActiveSession session, Throwable failure, boolean isMember) {
         if (SessionKeeper.hasEnded(failure)) {
-            context.keeper().ended(mine.session());
-            return;
+            context.keeper().ended(session);
+            return false;
         }
         var said = SessionKeeper.describe(failure);
         boolean isNew = !(failure instanceof SynodException.Unavailable
                         || failure instanceof SynodException.UnknownOutcome
                         || said.equals(refusal))
-                && mine.isOpen();
+                && isMember;
         refusal = isNew ? said : refusal;
         LOG.atLevel(isNew ? Level.WARN : Level.DEBUG)
                 .log("a request about the partitions of {} failed and is repeated: {}", group, said);
-        later(AFTER_FAILURE, () -> read(mine));
+        return true;
     }
 
     private void later(Duration delay, Runnable step) {

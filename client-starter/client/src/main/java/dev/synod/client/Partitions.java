@@ -1,5 +1,7 @@
 package dev.synod.client;
 
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest.KeyReport;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +17,12 @@ public interface Partitions {
      * @throws IllegalStateException if this process is a member of the group already
      */
     Membership join(String group, Collection<String> keys, PartitionListener listener);
+
+    /**
+     * As {@link #join}, with the keys {@code 0} to {@code count - 1}. With another count, a number stands for other
+     * data. So this process takes no keys while a session lives that has joined with another one.
+     */
+    Membership join(String group, int count, PartitionListener listener);
 
     /** This process's part in one group. */
     interface Membership {
@@ -34,6 +42,14 @@ public interface Partitions {
 
         /** The valid partitions of this process, in the order of their names. Sends no request. */
         List<Partition> owned();
+
+        /**
+         * Tells Synod how far a scheduled method is for some keys, and returns what is stored for those that this
+         * process still owns. Sends one request.
+         *
+         * @throws SynodException.Refused with {@code NOT_UPGRADED} below feature level 13
+         */
+        KeyFirings report(String method, String schedule, List<KeyReport> reports);
 
         /** Completes when this process has its share for the first time and the listener knows, or when it leaves. */
         CompletableFuture<?> settled();

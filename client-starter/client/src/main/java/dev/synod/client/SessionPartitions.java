@@ -4,6 +4,7 @@ import dev.synod.api.PartitionNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -11,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Makes this process a member of groups of partitions, again with each new session. */
 public final class SessionPartitions implements Partitions {
@@ -68,15 +70,27 @@ public final class SessionPartitions implements Partitions {
     }
 
     @Override
-    public synchronized Membership join(String group, Collection<String> keys, PartitionListener listener) {
+    public Membership join(String group, Collection<String> keys, PartitionListener listener) {
+        return join(group, keys, Optional.empty(), listener);
+    }
+
+    @Override
+    public Membership join(String group, int count, PartitionListener listener) {
+        var keys = IntStream.range(0, count).mapToObj(Integer::toString).toList();
+        var rule = new KeyCount(context.client, context.names.naming().prefix() + group, count);
+        return join(group, keys, Optional.of(rule), listener);
+    }
+
+    private synchronized Membership join(
+            String group, Collection<String> keys, Optional<KeyCount> count, PartitionListener listener) {
         requireGroup(context.names.naming().prefix() + group);
         var before = members.get(group);
         if (before != null && !before.hasLeft()) {
             throw new IllegalStateException("this process is a member of " + group + " already");
         }
         // A member withdraws the candidates of its session that it does not know, so the one before must be done.
-        var member = new PartitionMember(
-                group, listener, context, before == null ? CompletableFuture.completedFuture(true) : before.leave());
+        var predecessor = before == null ? CompletableFuture.completedFuture(true) : before.leave();
+        var member = new PartitionMember(group, count, listener, context, predecessor);
         member.offer(keys);
         members.put(group, member);
         member.begin();

@@ -11,6 +11,8 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.JobNews;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -98,6 +100,9 @@ public interface SynodClient {
 
     /** A group of partitions, once it has another version, or at the end of {@code wait}. */
     PartitionGroup partitions(String group, String version, Duration wait);
+
+    /** Says how far a scheduled method is for some keys. Needs feature level 13. */
+    KeyFirings reportKeys(String group, String method, KeyFiringsRequest request);
 
     Run claim(String job, Instant firing, ClaimRequest request);
 

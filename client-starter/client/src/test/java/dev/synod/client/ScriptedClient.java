@@ -11,6 +11,8 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.JobNews;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -262,6 +264,11 @@ class ScriptedClient implements SynodClient {
     public Election election(String election, long position, Duration wait) {
         lastElection = Optional.of(next(elections));
         return lastElection.get();
+    }
+
+    @Override
+    public KeyFirings reportKeys(String group, String method, KeyFiringsRequest request) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -14,6 +14,8 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.JobNews;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -353,6 +355,11 @@ public final class EmbeddedSynodClient implements SynodClient {
     public Election election(String election, long position, Duration wait) {
         return poll(wait, context -> elections.election(
                 election, Optional.of(String.valueOf(position)), Optional.of(DurationText.format(wait)), context));
+    }
+
+    @Override
+    public KeyFirings reportKeys(String group, String method, KeyFiringsRequest request) {
+        return call(context -> partitions.report(group, method, request, context));
     }
 
     @Override

@@ -137,6 +137,45 @@ class PartitionedTest {
         public void run() {}
     }
 
+    static class TwoShards {
+
+        @Partitioned(name = "tenants", count = 2)
+        public void run() {}
+    }
+
+    static class FourShards {
+
+        @Partitioned(name = "tenants", count = 4)
+        public void run() {}
+    }
+
+    @Test
+    void anotherCountTakesNoKeysUntilTheLastSessionWithTheOldOneHasEnded(CapturedOutput log) {
+        var old = town.starts("old", TwoShards.class);
+        town.starts("new", FourShards.class);
+        town.advance(Duration.ofSeconds(5));
+        assertThat(shares()).containsExactly(2);
+        assertThat(log.getAll()).containsOnlyOnce("Instances with count = 4 take no keys of tenants while session old");
+
+        old.close();
+        town.advance(Duration.ofSeconds(2));
+
+        assertThat(shares()).containsExactly(4);
+    }
+
+    @Test
+    void soItIsBesideAnInstanceThatDeclaresNoCount() {
+        var old = starts("old", "tenants=0,1");
+        town.starts("new", FourShards.class);
+        town.advance(Duration.ofSeconds(5));
+        assertThat(shares()).containsExactly(2);
+
+        old.close();
+        town.advance(Duration.ofSeconds(2));
+
+        assertThat(shares()).containsExactly(4);
+    }
+
     @Test
     void twelveKeysAreFourEachAndAFourthInstanceTakesThreeAndAKillMovesOnlyItsOwn() {
         var three = Stream.of("a", "b", "c").map(this::starts).toList();

@@ -26,6 +26,21 @@ public final class PartitionNames {
         return group + MARK + ":";
     }
 
+    /** Under this name of an election, the instances of a group with {@code count} say how many keys they mean. */
+    public static String ofCount(String group) {
+        return group + MARK + ".count";
+    }
+
+    /** The group whose {@link #ofCount} this is; empty for any other name. */
+    public static Optional<String> countedIn(String name) {
+        return Optional.of(name.substring(0, Math.max(0, name.indexOf(MARK)))).filter(one -> ofCount(one).equals(name));
+    }
+
+    /** The end of the name of a key's election. */
+    public static String keyOf(String election) {
+        return election.substring(election.indexOf(MARK) + MARK.length() + 1);
+    }
+
     /** The group to which an election belongs; empty if it is another election. */
     public static Optional<String> groupOf(String election) {
         int mark = election.indexOf(MARK);

@@ -1,5 +1,6 @@
 package dev.synod.coordination;
 
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.coordination.name.AttemptId;
 import dev.synod.coordination.name.CandidateName;
@@ -307,6 +308,21 @@ public sealed interface Command {
         }
     }
 
+    /** Reports firings of a scheduled method for keys of a group of partitions that the session owns. */
+    record ReportKeys(SessionId session, String group, JobName method, String schedule, List<KeyReport> reports)
+            implements Command {
+
+        public ReportKeys {
+            Texts.check("a group", group);
+            Texts.check("a schedule", schedule);
+            if (reports.size() > KeyFiringsRequest.MOST) {
+                throw new IllegalArgumentException(
+                        "reports must be at most " + KeyFiringsRequest.MOST + ", not " + reports.size());
+            }
+            reports = List.copyOf(reports);
+        }
+    }
+
     /** The most events that one command publishes. */
     int MOST_DRAFTS = 500;
 
@@ -564,6 +580,7 @@ public sealed interface Command {
             case ReleaseMany release -> true;
             case ClaimRun claim -> true;
             case UseNames use -> true;
+            case ReportKeys report -> true;
             case WithSession opening -> true;
             case LeaveMany leave -> false;
             case FinishRun finish -> true;

@@ -136,6 +136,9 @@ public sealed interface Outcome {
     /** Another open session means something else by a name. The command's uses are stored, each granted or refused. */
     record NameInUse(NameUse.Conflict conflict) implements Outcome {}
 
+    /** What is stored for those of the reported keys that the session owns. */
+    record KeysReported(List<KeyFiringView> firings) implements Outcome {}
+
     /** The published events, in the given order. */
     record Published(List<StampedEvent> events) implements Outcome {}
 

@@ -54,8 +54,8 @@ public final class ExplanationService {
     public Result<Explanation> partitions(String group, Viewer.ReadAccess access, RequestContext request) {
         var fields = new RequestValidation();
         fields.read("group", group, PartitionFacts::checked);
-        return explain(fields, request, state -> PartitionFacts.of(state, group), facts ->
-                PartitionReasons.explain(facts, viewer(access)));
+        return explain(fields, request, state -> PartitionFacts.health(state, group), facts ->
+                PartitionReasons.explain(facts, clock, viewer(access)));
     }
 
     /** Explains who leads an election, and why no other candidate does. */

@@ -11,6 +11,7 @@ import dev.synod.service.explanation.ApplicationProblems;
 import dev.synod.service.explanation.JobClock;
 import dev.synod.service.explanation.JobProblems;
 import dev.synod.service.explanation.NodeProblems;
+import dev.synod.service.explanation.PartitionProblems;
 import dev.synod.service.explanation.Viewer;
 import java.util.Comparator;
 import java.util.List;
@@ -65,7 +66,10 @@ public final class ProblemService {
     }
 
     private List<Item> ofApplications(ApplicationFacts facts, Viewer viewer) {
-        return Stream.of(ApplicationProblems.of(facts, viewer), JobProblems.of(facts.jobs(), clock, viewer))
+        return Stream.of(
+                        ApplicationProblems.of(facts, viewer),
+                        JobProblems.of(facts.jobs(), clock, viewer),
+                        PartitionProblems.of(facts.partitions(), clock, viewer))
                 .flatMap(List::stream)
                 .toList();
     }

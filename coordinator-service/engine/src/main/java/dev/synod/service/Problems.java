@@ -75,6 +75,7 @@ public final class Problems {
             case Outcome.Held success -> throw noProblem(success);
             case Outcome.Waits success -> throw noProblem(success);
             case Outcome.Entered success -> throw noProblem(success);
+            case Outcome.KeysReported success -> throw noProblem(success);
             case Outcome.Transferred success -> throw noProblem(success);
             case Outcome.ManyHeld success -> throw noProblem(success);
             case Outcome.ManyWaits success -> throw noProblem(success);

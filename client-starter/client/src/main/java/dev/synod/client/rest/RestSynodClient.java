@@ -13,6 +13,8 @@ import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
 import dev.synod.api.JobNews;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHold;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
@@ -216,6 +218,12 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     public void transferLead(String election, String to) {
         var body = new TransferLeadRequest(Optional.of(to), Optional.empty());
         post("/v1/elections/{election}/transfer", body, Optional.empty(), election);
+    }
+
+    @Override
+    public KeyFirings reportKeys(String group, String method, KeyFiringsRequest request) {
+        var path = "/v1/partitions/{group}/methods/{method}/firings";
+        return json.read(post(path, request, Optional.empty(), group, method), KeyFirings.class);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.synod.spring.partition;
 import dev.synod.client.Lease;
 import dev.synod.client.Partition;
 import dev.synod.client.PartitionListener;
+import dev.synod.client.Partitions;
 import dev.synod.client.Partitions.Membership;
 import dev.synod.client.SerialExecutor;
 import dev.synod.client.SessionPartitions;
@@ -20,6 +21,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -192,6 +194,8 @@ final class GroupParticipation {
             }
             if (keys instanceof KeySource.Fixed fixed) {
                 offer(List.copyOf(fixed.keys()));
+            } else if (keys instanceof KeySource.Counted counted) {
+                join(partitions -> partitions.join(name, counted.count(), listeners));
             }
             askSoon();
         }
@@ -233,12 +237,19 @@ final class GroupParticipation {
         }
 
         private void offer(List<String> known) {
+            var joined = member;
+            if (joined == null) {
+                join(partitions -> partitions.join(name, known, listeners));
+            } else {
+                joined.offer(known);
+            }
+        }
+
+        private void join(Function<Partitions, Membership> joining) {
             var partitions = ports.partitions().get();
             synchronized (GroupParticipation.this) {
-                if (member != null) {
-                    member.offer(known);
-                } else if (!hasEnded) {
-                    var joined = partitions.join(name, known, listeners);
+                if (!hasEnded) {
+                    var joined = joining.apply(partitions);
                     member = joined;
                     joined.onDifferentKeys(this::askSoon);
                     var unused = joined.settled().thenRun(() -> settled.complete(true));

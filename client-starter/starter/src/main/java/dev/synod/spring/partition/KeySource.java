@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** From where a group gets its keys. */
@@ -19,6 +18,8 @@ sealed interface KeySource {
     int LARGEST_COUNT = 45_000;
 
     record Fixed(Set<String> keys) implements KeySource {}
+
+    record Counted(int count) implements KeySource {}
 
     record OfBean(Class<? extends PartitionKeys> type, Duration every) implements KeySource {}
 
@@ -66,7 +67,7 @@ sealed interface KeySource {
                     "has count = " + count + ", which is not from 1 to " + LARGEST_COUNT,
                     "Choose a few times as many keys as you will have instances.");
         }
-        return new Fixed(IntStream.range(0, count).mapToObj(Integer::toString).collect(Collectors.toSet()));
+        return new Counted(count);
     }
 
     private static KeySource ofBean(Partitioned annotation, Method method, AnnotationTexts texts) {

@@ -119,6 +119,7 @@ public final class CommandCodec {
     private static final int FAIL_RUN = 54;
     private static final int PUBLISH_ONCE = 60;
     private static final int SET_CURSOR = 61;
+    private static final int REPORT_KEYS = 70;
 
     private static final int IN_SESSION = 1;
     private static final int OWN_SESSION = 2;
@@ -158,6 +159,7 @@ public final class CommandCodec {
                 out.tag(ABANDON_RUN).text(job.text()).instant(firing).number(token.number());
             case FinishRun finish -> write(finish, out.tag(FINISH_RUN));
             case UseNames use -> NameUseCodec.write(use, out.tag(USE_NAMES));
+            case Command.ReportKeys report -> KeyReportCodec.write(report, out.tag(REPORT_KEYS));
             case Publish publish -> EventCommandCodec.write(publish, out.tag(PUBLISH));
             case PublishOnce once -> EventCommandCodec.write(once, out.tag(PUBLISH_ONCE));
             case PutCursor put -> EventCommandCodec.write(put, out.tag(PUT_CURSOR));
@@ -236,6 +238,7 @@ public final class CommandCodec {
             case CLAIM_AGAIN -> new Command.ClaimAgain(claimRun(in), position(in), RequestCodec.force(in));
             case FAIL_RUN -> new Command.FailRun(finishRun(in), in.count(), in.duration());
             case USE_NAMES -> new UseNames(session(in), NameUseCodec.readAll(in));
+            case REPORT_KEYS -> KeyReportCodec.read(in);
             case PUBLISH -> EventCommandCodec.publish(in);
             case PUBLISH_ONCE -> EventCommandCodec.publishOnce(in);
             case PUT_CURSOR -> EventCommandCodec.putCursor(in);

@@ -11,6 +11,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.HoldView;
 import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.JobView;
+import dev.synod.coordination.KeyFiringView;
 import dev.synod.coordination.LockView;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.NameUse;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -75,6 +77,7 @@ public final class CoordinationState {
     private final Remnants remnants;
     private final NamedSessions named;
     private final NameTable names;
+    private final KeyFiringTable keyFirings;
     private final List<StateSection> sections;
     private final TablesCodec codec;
     private Position applied = Position.ZERO;
@@ -96,6 +99,7 @@ public final class CoordinationState {
         elections = new ElectionTable(quotas, sessions);
         atOnce = new MultiLocks(quotas, sessions, locks);
         names = new NameTable(sessions);
+        keyFirings = new KeyFiringTable(sessions, elections);
         runs = new RunTable(quotas, sessions, names);
         publishing = new EventPublisher(quotas.events(), sessions, processes, List.of(locks.left(), elections.left()));
         views = new SessionViews(locks);
@@ -105,7 +109,7 @@ public final class CoordinationState {
                         List.of(names, sessions.beginning(), locks.timed()), publishing.sections(), runs.sections())
                 .<StateSection>flatMap(List::stream)
                 .toList();
-        List<StateSection> ofLevel13 = List.of();
+        List<StateSection> ofLevel13 = List.of(keyFirings);
         sections = Stream.concat(ofLevel12.stream(), ofLevel13.stream()).toList();
         codec = new TablesCodec(sessions, locks, elections, runs, publishing, ofLevel12, ofLevel13);
     }
@@ -153,6 +157,7 @@ public final class CoordinationState {
     /** Notes that a shared log ends here, so that nothing can have run after this state. */
     public void logSealed() {
         runs.schedules().seal();
+        keyFirings.seal();
     }
 
     /** Notes the time of each row of a shared log, also of one that only renews sessions. */
@@ -221,6 +226,10 @@ public final class CoordinationState {
             case Command.UseNames use -> {
                 Outcome outcome = names.use(use, transition);
                 use.uses().forEach(one -> one.declaredJob().ifPresent(job -> runs.follow(job, transition)));
+                yield () -> outcome;
+            }
+            case Command.ReportKeys report -> {
+                Outcome outcome = keyFirings.report(report, transition);
                 yield () -> outcome;
             }
             case Command.Publish publish -> publishing.publish(publish, transition);
@@ -432,6 +441,16 @@ public final class CoordinationState {
     /** The names of the groups of partitions whose elections have candidates. */
     public NavigableSet<String> partitionGroups(String prefix) {
         return elections.partitionGroups(prefix);
+    }
+
+    /** The names of the groups of partitions whose keys have stored firings. */
+    public NavigableSet<String> groupsWithFirings() {
+        return keyFirings.groups();
+    }
+
+    /** Returns the stored firings of the keys of a group, by method. */
+    public SortedMap<String, List<KeyFiringView>> keyFirings(String group) {
+        return keyFirings.of(group);
     }
 
     /** Lists the elections with candidates, by name. If they have many, there can be fewer than {@code limit}. */
@@ -654,6 +673,7 @@ public final class CoordinationState {
         sessions.beginning().begin(first, applied);
         if (work == DueWork.DROPPED) {
             runs.clusterBegins();
+            keyFirings.clusterBegins();
         }
         sessions.indexKeys();
         raisePosition(new Position(first.number() - 1));

@@ -14,6 +14,7 @@ import dev.synod.coordination.codec.Reader;
 import dev.synod.coordination.codec.Writer;
 import dev.synod.coordination.name.CandidateName;
 import dev.synod.coordination.name.ElectionName;
+import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.state.SessionEntry.SessionPurpose;
 import java.util.LinkedHashMap;
@@ -57,6 +58,14 @@ final class ElectionTable {
 
     Optional<SessionEntry> sessionOf(ElectionName election, CandidateName candidate) {
         return find(new CandidateKey(election, candidate)).map(CandidateEntry::session);
+    }
+
+    /** Returns the session of the leader, if that has this token. */
+    Optional<SessionEntry> leaderWith(String election, FencingToken token) {
+        return Optional.ofNullable(elections.get(election))
+                .filter(entry -> entry.position().number() == token.number())
+                .flatMap(entry -> entry.leader().flatMap(entry::find))
+                .map(CandidateEntry::session);
     }
 
     private Optional<CandidateEntry> find(CandidateKey key) {

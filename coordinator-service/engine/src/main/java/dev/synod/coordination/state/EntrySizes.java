@@ -4,6 +4,7 @@ import static dev.synod.coordination.StateMeter.sizeOfName;
 
 import dev.synod.coordination.Counting;
 import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.KeyFiringView;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.PauseView;
 import dev.synod.coordination.RequestView;
@@ -46,6 +47,8 @@ final class EntrySizes {
     private static final int REQUEST = 300;
     private static final int ATTEMPTS = 220;
     private static final int USE = 220;
+    private static final int KEY_METHOD = 120;
+    private static final int KEY_FIRING = 200;
     private static final int ENDED = 200;
     private static final int LEFT = 80;
 
@@ -136,6 +139,25 @@ final class EntrySizes {
 
     static long use(NameUse use) {
         return USE + sizeOfName(use.name()) + Counting.sizeOf(use.value());
+    }
+
+    static long keyMethod(String group, String method) {
+        return KEY_METHOD + sizeOfName(group) + sizeOfName(method);
+    }
+
+    /** Returns the size of a key's firing without its causes. */
+    static long keyFiring(String key, String schedule) {
+        return KEY_FIRING + sizeOfName(key) + Counting.sizeOf(schedule);
+    }
+
+    static long keyFiring(KeyFiringView view) {
+        return keyFiring(view.key(), view.schedule())
+                + view.missed().map(EntrySizes::cause).orElse(0L)
+                + view.failure().map(EntrySizes::cause).orElse(0L);
+    }
+
+    static long cause(String text) {
+        return text.isEmpty() ? 0 : Counting.sizeOf(Optional.of(text));
     }
 
     static long ended(SessionId session, SessionPurpose purpose) {

@@ -35,6 +35,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
             case Command.ReleaseMany release -> locks.many().find(release.hold()).map(MultiHoldEntry::session);
             case Command.ClaimRun claim -> sessions.find(claim.session());
             case Command.UseNames use -> sessions.find(use.session());
+            case Command.ReportKeys report -> sessions.find(report.session());
             case Command.WithSession opening -> Optional.empty(); // apply() finds it
             case Command.LeaveMany leave -> Optional.empty();
             case Command.FinishRun finish -> runs.sessionOf(finish.job(), finish.firing(), finish.token());
@@ -163,6 +164,7 @@ record NamedSessions(SessionTable sessions, LockTable locks, ElectionTable elect
                 || command instanceof Command.ClaimRun
                 || command instanceof Command.ClaimAgain
                 || command instanceof Command.UseNames
+                || command instanceof Command.ReportKeys
                 || command instanceof Command.Publish
                 || command instanceof Command.PublishOnce;
     }

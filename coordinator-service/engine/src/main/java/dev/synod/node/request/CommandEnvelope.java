@@ -54,6 +54,7 @@ public record CommandEnvelope(int level, RequestId id, Instant at, Command comma
             case Command.PublishOnce once -> FeatureLevel.LEVEL_12;
             case Command.SetCursor set -> FeatureLevel.LEVEL_12;
             case Command.OfTimedHold timed -> FeatureLevel.LEVEL_12;
+            case Command.ReportKeys report -> FeatureLevel.LEVEL_13;
             case Command other -> FeatureLevel.FIRST;
         };
     }

@@ -27,6 +27,7 @@ public record ApplicationFacts(
         TopicUsage topics,
         List<NameUse.Conflict> names,
         List<CursorView> behind,
+        List<PartitionFacts.Health> partitions,
         boolean hasArchive) {
 
     private static final int MOST = 1_000;
@@ -55,6 +56,7 @@ public record ApplicationFacts(
                 state.topicUsage(),
                 state.nameConflicts(MOST),
                 state.lags(MOST).cursors(),
+                PartitionFacts.healthOfAll(state),
                 state.topics().archived().isPresent());
     }
 }

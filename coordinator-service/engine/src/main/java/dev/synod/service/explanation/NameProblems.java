@@ -1,5 +1,6 @@
 package dev.synod.service.explanation;
 
+import dev.synod.api.PartitionNames;
 import dev.synod.api.ProblemList.Item;
 import dev.synod.api.ProblemList.Severity;
 import dev.synod.api.Subject;
@@ -23,6 +24,16 @@ public final class NameProblems {
 
     private static Item item(NameUse.Conflict conflict) {
         var use = conflict.refused().use();
+        var counted = PartitionNames.countedIn(use.name());
+        if (counted.isPresent()) {
+            return new Item(
+                    "counts-differ",
+                    Severity.warning,
+                    describe(conflict),
+                    Optional.of("During a deployment that changes the count, this ends with the last old instance."
+                            + " Otherwise give all instances the same count."),
+                    Optional.of(new Subject(Subject.Kind.election, PartitionNames.ofMembers(counted.get()))));
+        }
         return use.kind() == NameUse.Kind.SCHEDULE
                 ? new Item(
                         "schedules-differ",
@@ -44,6 +55,11 @@ public final class NameProblems {
     public static String describe(NameUse.Conflict conflict) {
         var use = conflict.refused().use();
         var first = conflict.first();
+        var counted = PartitionNames.countedIn(use.name());
+        if (counted.isPresent()) {
+            return "Instances with " + use.value() + " take no keys of " + counted.get() + " while session "
+                    + first.session() + " has " + first.use().value() + ".";
+        }
         return use.kind() == NameUse.Kind.SCHEDULE
                 ? "The job " + use.name() + " does not run with the schedule and zone '" + use.value()
                         + "' while session " + first.session() + " uses '" + first.use().value() + "'."

@@ -13,6 +13,7 @@ import dev.synod.api.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains who owns the keys of a group of partitions, which are moving, and why some have no owner. */
 public final class PartitionReasons {
@@ -32,9 +33,14 @@ public final class PartitionReasons {
     }
 
     /** The explanation is about the election of the group's members. */
-    public static Explanation explain(PartitionGroup group, Viewer viewer) {
+    public static Explanation explain(PartitionFacts.Health facts, JobClock clock, Viewer viewer) {
+        var group = facts.group();
         var found = new PartitionReasons(group, viewer);
         found.explainGroup();
+        Stream.of(NameProblems.of(facts.refused(), viewer), PartitionProblems.ofFirings(facts, clock, viewer))
+                .flatMap(List::stream)
+                .map(item -> new Reason(item.code(), item.text(), item.remedy(), Optional.empty()))
+                .forEach(found.reasons::add);
         group.instances().forEach(found::explainInstance);
         return new Explanation(
                 Subject.Kind.election,

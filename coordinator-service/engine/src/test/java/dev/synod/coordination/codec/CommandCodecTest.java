@@ -11,6 +11,7 @@ import dev.synod.coordination.Command.Waiting;
 import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.KeyReport;
 import dev.synod.coordination.LockMode;
 import dev.synod.coordination.MultiHoldView;
 import dev.synod.coordination.NameUse;
@@ -281,6 +282,12 @@ class CommandCodecTest {
                 new Golden(
                         new Command.UseNames(SESSION, List.of(new NameUse(NameUse.Kind.SCHEDULE, "bill", "hot"))),
                         "01 28 09 62696c6c696e672d30 9208 01 03 04 62696c6c 03 686f74"),
+                new Golden(
+                        new Command.ReportKeys(SESSION, "g", BILL, "hot", List.of(new KeyReport(
+                                "k", new FencingToken(7), Instant.EPOCH, KeyReport.Stage.DONE, Optional.empty(),
+                                Optional.of("no")))),
+                        "01 46 09 62696c6c696e672d30 9208 01 67 04 62696c6c 03 686f74 01"
+                                + " 01 6b 07 0000000000000000 00 02 00 01 02 6e6f"),
                 new Golden(new Command.PauseJob(BILL, "hot", "anna"), "01 1d 04 62696c6c 03 686f74 04 616e6e61"),
                 new Golden(
                         new Command.AbandonRun(BILL, Instant.EPOCH, new FencingToken(1)),

@@ -50,7 +50,7 @@ class EveryFieldTest {
         }
         for (var rare : List.of(
                 forced(), withContextsThatLostTheirProcesses(), withPausedAndManyDeletedJobs(), restored(500),
-                restored(700, 900), withKeysOfLevel11(), withOutagesAndRetries())) {
+                restored(700, 900), withKeysOfLevel11(), withOutagesAndRetries(), KeyFiringTableTest.varied())) {
             assertThat(likeness.differences(rare, CoordinationState.read(ByteBuffer.wrap(rare.write())))).isEmpty();
         }
         // A field that never changed was not compared: a new one must be made to differ by the commands above.

@@ -6,6 +6,7 @@ import dev.synod.coordination.Command.Owner;
 import dev.synod.coordination.CursorView;
 import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
+import dev.synod.coordination.KeyReport;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.PublishId;
@@ -72,6 +73,7 @@ final class LargestRequests {
         ADMIN_REQUESTS(LargestRequests::askForMember),
         HOLDS_WITH_AN_END_TIME(LargestRequests::keepHold),
         USED_NAMES(LargestRequests::useNames),
+        FIRINGS_OF_KEYS(LargestRequests::reportKey),
         LANES(all -> all.publishOnce(new PublishId.InLane(0, 1))),
         SOURCES(all -> all.publishOnce(new PublishId.OfSource(new SourceName("s".repeat(200)), 1, "m"))),
         KEYS_OF_TOPICS(all -> all.publishOnce(new PublishId.KeyOfTopic("k".repeat(200)))),
@@ -204,6 +206,17 @@ final class LargestRequests {
     private void useNames() {
         if (rules != Rules.LEVEL_11) {
             say(new Command.UseNames(open(name()), List.of(new NameUse(NameUse.Kind.JOB, name(), text(1_024)))));
+        }
+    }
+
+    private void reportKey() {
+        if (rules.includes(Rules.LEVEL_13)) {
+            var key = name().substring(0, 187);
+            var election = new ElectionName("g:partitions:" + key);
+            say(new Command.EnterElection(election, new CandidateName("c"), new Command.Owner.InSession(first), "", 0));
+            var cause = Optional.of(text(300));
+            var report = new KeyReport(key, new FencingToken(slot), Instant.EPOCH, KeyReport.Stage.DONE, cause, cause);
+            say(new Command.ReportKeys(first, "g", new JobName(name()), text(1_024), List.of(report)));
         }
     }
 

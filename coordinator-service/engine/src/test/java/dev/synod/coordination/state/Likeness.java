@@ -31,7 +31,7 @@ final class Likeness {
             "StateMeter.steps", "StateMeter.rules", "TopicTable.mayTrim", "SessionEntry.hasEnded",
             "LockQueue.counts", "LockQueue.nextTicket", "Placed.ticket", "ElectionEntry.view",
             "ReleasedHoldIds.inOrder", "ReleasedHoldIds.oldest", "ReleasedHoldIds.table",
-            "CoordinationState.sections", "TablesCodec.sections", "EventRoom.left");
+            "CoordinationState.sections", "TablesCodec.sections", "TablesCodec.ofLevel13", "EventRoom.left");
 
     /** For looking up only: nothing walks along them, so their order decides nothing. */
     static final Set<String> UNORDERED = Set.of(

@@ -108,6 +108,7 @@ final class NaiveCoordination {
             case Command.LeaveMany leave -> many.leave(leave);
             case Command.OfJob ofJob -> runs.apply(ofJob);
             case Command.UseNames use -> refused(new InSession(use.session())).orElseGet(() -> use(use));
+            case Command.ReportKeys report -> throw new AssertionError("no key of a partition is drawn");
             case Command.SetMemoryLimit set -> done();
             case Command.WithSession opening -> open(opening);
             case Command.NoteAdminRequest note -> done();

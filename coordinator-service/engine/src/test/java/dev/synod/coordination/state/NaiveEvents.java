@@ -257,6 +257,7 @@ final class NaiveEvents {
             case Command.ReleaseMany release -> naive.many.hold(release.hold()).map(hold -> hold.session());
             case Command.ClaimRun claim -> Optional.of(claim.session());
             case Command.UseNames use -> Optional.of(use.session());
+            case Command.ReportKeys report -> Optional.of(report.session());
             case Command.OfRequest again -> Optional.empty();
             case Command.AbandonRun abandon -> naive.runs.run(abandon.job(), abandon.firing())
                     .filter(run -> run.state() instanceof RunView.State.Claimed && run.token().equals(abandon.token()))

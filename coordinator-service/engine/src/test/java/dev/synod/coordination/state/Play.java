@@ -73,6 +73,10 @@ final class Play {
         slot = first - 1;
     }
 
+    void skipTo(Position position) {
+        slot = position.number();
+    }
+
     Position position() {
         return new Position(slot);
     }

@@ -2,14 +2,18 @@ package dev.synod.coordination.state;
 
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.KeyReport;
 import dev.synod.coordination.SessionView;
 import dev.synod.coordination.event.EventLimits;
+import dev.synod.coordination.name.ElectionName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
 import dev.synod.coordination.name.SessionId;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 
 /** A state under random commands, one at a time; the bounds differ from seed to seed. */
@@ -31,6 +35,7 @@ final class RandomHistory {
     private final CoordinationState coordination;
     private final Set<SessionId> heardOf = new LinkedHashSet<>();
     private boolean maySetLimit = true;
+    private Optional<Random> keyReports = Optional.empty();
     private long slot;
     private Command command = new Command.CloseSession(new SessionId(new ProcessName("p"), Position.ZERO));
 
@@ -48,6 +53,22 @@ final class RandomHistory {
         maySetLimit = false;
     }
 
+    /** Lets the owner of a key report firings between the other commands. */
+    void withKeyReports() {
+        keyReports = Optional.of(new Random(seed));
+    }
+
+    private Optional<Command> keyReport(Random dice) {
+        return coordination.election(new ElectionName("crawl:partitions:a")).leader().map(owner -> {
+            var cause = Optional.of("no paper").filter(any -> dice.nextBoolean());
+            var stage = KeyReport.Stage.values()[dice.nextInt(3)];
+            var firing = Instant.ofEpochSecond(slot / 20 * 20);
+            var report = new KeyReport("a", owner.term().orElseThrow(), firing, stage, cause, cause);
+            var method = RandomCommands.JOBS.get(dice.nextInt(2));
+            return new Command.ReportKeys(owner.session(), "crawl", method, "every PT20S", List.of(report));
+        });
+    }
+
     /** Goes on in a cluster that is restored from the state. Returns its first position. */
     Position restore() {
         slot++;
@@ -59,7 +80,9 @@ final class RandomHistory {
     /** Applies the next command. */
     ApplyResult step() {
         slot += 1 + slot % 3 / 2;
-        command = commands.next(slot);
+        command = keyReports.filter(dice -> dice.nextInt(5) == 0)
+                .flatMap(this::keyReport)
+                .orElseGet(() -> commands.next(slot));
         while (!maySetLimit && command instanceof Command.SetMemoryLimit) {
             command = commands.next(slot);
         }

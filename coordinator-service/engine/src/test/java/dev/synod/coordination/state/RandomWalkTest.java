@@ -80,12 +80,13 @@ class RandomWalkTest {
         changes.clear();
         LongStream.rangeClosed(1, 150).forEach(this::saysWhatTheNaiveOneSays);
 
-        // No command restores a state: see WrittenStateTest. For the others, see StoredOnceTest, UnreadEventsTest
-        // and RepeatedRunsTest.
+        // No command restores a state: see WrittenStateTest. For the others, see StoredOnceTest, UnreadEventsTest,
+        // KeyFiringTableTest and RepeatedRunsTest.
         var elsewhere = List.of(
                 Outcome.SessionOfBackup.class,
                 Outcome.BatchStored.class,
                 Outcome.TopicFull.class,
+                Outcome.KeysReported.class,
                 Outcome.RunRequested.class);
         for (Class<?> outcome : Outcome.class.getPermittedSubclasses()) {
             if (!elsewhere.contains(outcome)) {

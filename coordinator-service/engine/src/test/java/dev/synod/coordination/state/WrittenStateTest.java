@@ -42,6 +42,9 @@ class WrittenStateTest {
         if (seed % 7 == 3) {
             history.limit(150_000); // a few unread events fill a topic's part, and keys give way
         }
+        if (seed % 11 == 0) {
+            history.withKeyReports();
+        }
         var dice = new Random(~seed);
         CoordinationState copy = copy(history.coordination());
         for (int step = 0; step < STEPS; step++) {

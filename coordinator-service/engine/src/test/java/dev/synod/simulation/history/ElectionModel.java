@@ -72,6 +72,7 @@ public final class ElectionModel implements Model<ElectionState> {
             case Command.LeaveMany leave -> List.of(state);
             case Command.OfJob ofJob -> List.of(state);
             case Command.UseNames use -> List.of(state);
+            case Command.ReportKeys report -> List.of(state);
             case Command.Publish publish -> List.of(state);
             case Command.PublishOnce once -> List.of(state);
             case Command.PutCursor put -> List.of(state);

@@ -88,6 +88,7 @@ public final class LockModel implements Model<LocksState> {
             case Command.TransferLead transfer -> List.of(state);
             case Command.OfJob ofJob -> List.of(state);
             case Command.UseNames use -> List.of(state);
+            case Command.ReportKeys report -> List.of(state);
             case Command.Publish publish -> List.of(state);
             case Command.PublishOnce once -> List.of(state);
             case Command.PutCursor put -> List.of(state);

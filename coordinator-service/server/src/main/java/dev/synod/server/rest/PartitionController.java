@@ -1,9 +1,12 @@
 package dev.synod.server.rest;
 
 import dev.synod.api.Explanation;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.PartitionGroup;
 import dev.synod.api.PartitionGroupPage;
 import dev.synod.api.PartitionNames;
+import dev.synod.api.ProblemType;
 import dev.synod.server.rest.http.AcceptsListingParameters;
 import dev.synod.server.rest.http.AcceptsParameters;
 import dev.synod.server.rest.http.ApiOperation;
@@ -21,9 +24,11 @@ import dev.synod.service.Result;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** The endpoints that show who owns the keys of a group of partitions. They need the right to read its elections. */
+/** The endpoints of the groups of partitions. They need the rights to the elections of the group. */
 @Controller
 @RequestMapping(path = "/v1/partitions", produces = MediaTypes.JSON)
 class PartitionController {
@@ -72,6 +77,28 @@ class PartitionController {
     Result<Explanation> explain(@PathVariable String group, RestRequest request) {
         requireRight(group, request);
         return explanations.partitions(group, request.caller()::mayRead, contexts.of(request));
+    }
+
+    @PostMapping(path = "/{group}/methods/{method}/firings", consumes = MediaTypes.JSON)
+    @AcceptsParameters(ApiParameter.SYNOD_CONTEXT)
+    @RequiresRight(value = Operation.STAND_IN_ELECTIONS, to = RequiresRight.Scope.NAMES_IN_STATE)
+    @ApiOperation(
+            description = "Stores how far a scheduled method is for keys that the session owns, and returns the stored"
+                    + " firing of each. Needs feature level 13.",
+            body = KeyFirings.class,
+            problems = {
+                ProblemType.NOT_UPGRADED,
+                ProblemType.NO_SUCH_SESSION,
+                ProblemType.SESSION_EXPIRED,
+                ProblemType.TOO_MANY_REQUESTS
+            })
+    Result<KeyFirings> report(
+            @PathVariable String group,
+            @PathVariable String method,
+            @RequestBody KeyFiringsRequest body,
+            RestRequest request) {
+        Authorization.require(request.caller(), Operation.STAND_IN_ELECTIONS, PartitionNames.ofMembers(group));
+        return partitions.report(group, method, body, contexts.knowing(request));
     }
 
     private static void requireRight(String group, RestRequest request) {

@@ -8,6 +8,7 @@ import dev.synod.api.EmptyRequest;
 import dev.synod.api.FoundRequest;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
@@ -64,6 +65,7 @@ public final class BodyAuthorization {
             case UseNamesRequest using -> using.uses().orElse(List.of()).stream()
                     .filter(Objects::nonNull)
                     .forEach(use -> use.name().ifPresent(name -> Authorization.require(caller, toUse(use), name)));
+            case KeyFiringsRequest keys -> keys.session().ifPresent(id -> Authorization.requireSession(caller, id));
             case BatchRequest batch -> batch.session().ifPresent(id -> Authorization.requireSession(caller, id));
             case NamesSessions naming -> naming.sessions()
                     .forEach(session -> Authorization.requireSession(caller, session));

@@ -18,6 +18,7 @@ import dev.synod.api.Job;
 import dev.synod.api.JobNews;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
+import dev.synod.api.KeyFirings;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
 import dev.synod.api.LongestWaits;
@@ -101,6 +102,7 @@ class OpenApiTest {
                     ElectionPage.class,
                     PartitionGroup.class,
                     PartitionGroupPage.class,
+                    KeyFirings.class,
                     Cluster.class,
                     Members.class,
                     FinishedUpgrade.class,

@@ -78,6 +78,23 @@ class PartitionsTest {
                 fresh + " owns no key. It waits for 1 key: globex.");
     }
 
+    @Test
+    void onlyTheOwnerOfAKeyReportsItsFirings() {
+        var owner = http.session();
+        long token = stand(owner, ":acme", "a", "").number("term");
+        var path = "/v1/partitions/" + group + "/methods/Sync.run/firings";
+        var body = """
+                {"session":"%s","schedule":"cron 0 0 2 * * * in UTC","firings":[\
+                {"key":"acme","fencingToken":%d,"firing":"2020-01-01T02:00:00Z","stage":"%s"}]}""";
+
+        assertThat(http.post(path, body.formatted(owner, token, "due")).is(200).response().body())
+                .isEqualTo("{\"firings\":[{\"key\":\"acme\",\"firing\":\"2020-01-01T02:00:00Z\",\"due\":true}]}");
+        assertThat(http.post(path, body.formatted(http.session(), token, "done")).is(200).json().path("firings"))
+                .isEmpty();
+        http.post(path, body.formatted(owner, token, "over")).isInvalid("firings[0].stage");
+        http.post(path, body.formatted(owner, -1, "done")).isInvalid("firings[0].fencingToken");
+    }
+
     private Http.Answered stand(String session, String key, String candidate, String value) {
         return http.put(
                         "/v1/elections/" + group + ":partitions" + key + "/candidates/" + candidate,

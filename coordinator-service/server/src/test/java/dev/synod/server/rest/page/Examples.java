@@ -25,6 +25,8 @@ import dev.synod.api.Job;
 import dev.synod.api.JobNews;
 import dev.synod.api.JobPage;
 import dev.synod.api.JobPause;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.Lock;
 import dev.synod.api.LockPage;
 import dev.synod.api.LongestWaits;
@@ -81,6 +83,7 @@ import java.util.TreeMap;
 final class Examples {
 
     private static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
+    private static final Instant KEY_FIRING = Instant.parse("2026-01-01T02:00:00Z");
     private static final String BILLING = "billing-0@1042";
 
     private static final Session SESSION = new Session(
@@ -254,6 +257,8 @@ final class Examples {
             Map.entry(Candidate.class, LEADER),
             Map.entry(Election.class, ELECTION),
             Map.entry(ElectionPage.class, new ElectionPage(List.of(ELECTION), Optional.empty())),
+            Map.entry(KeyFiringsRequest.class, keyFiringsRequest()),
+            Map.entry(KeyFirings.class, new KeyFirings(List.of(new KeyFirings.KeyFiring("acme", KEY_FIRING, true)))),
             Map.entry(PartitionGroup.class, partitionGroup()),
             Map.entry(
                     PartitionGroupPage.class,
@@ -374,6 +379,14 @@ final class Examples {
         var claim = new PartitionGroup.KeyClaim("acme", "3b1f07c2-1", Optional.of(1077L), Optional.empty());
         var instance = new PartitionGroup.Participant("billing-0@1042", Optional.of(offer), List.of(claim));
         return new PartitionGroup("tenants", "5c1e90af", List.of(instance));
+    }
+
+    private static KeyFiringsRequest keyFiringsRequest() {
+        var report = new KeyFiringsRequest.KeyReport(
+                Optional.of("acme"), Optional.of(1077L), Optional.of(KEY_FIRING.toString()), Optional.of("due"),
+                Optional.empty(), Optional.empty());
+        return new KeyFiringsRequest(
+                Optional.of(BILLING), Optional.of("cron 0 0 2 * * * in UTC"), Optional.of(List.of(report)));
     }
 
     private static BatchRequest batchRequest() {
