@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the owner of some keys reports of one scheduled method. A repeated request changes nothing.
  *
- * @param schedule of the method, as a job declares it. A key that has another one stored begins anew
+ * @param schedule of the method, as a job declares it. A key that has another one stored begins again
  * @param firings at most 500
  */
 public record KeyFiringsRequest(

@@ -192,22 +192,23 @@ public final class FenceGuard {
      * @throws IllegalStateException if a suspended transaction of this thread has locked the row against this token
      */
     public void guard(String name, long fencingToken) {
-        guard(name, fencingToken, boundConnection(), Optional.empty(), Optional.empty());
+        guard(name, fencingToken, new Beginning(boundConnection(), Map.of()), Optional.empty());
     }
+
+    /**
+     * What was before a method's transaction.
+     *
+     * @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own
+     * @param unsynced the rows that it has raised just before it began a writing transaction, by name
+     */
+    record Beginning(@Nullable Object ofCaller, Map<String, Raise> unsynced) {}
 
     /**
      * As {@link #guard(String, long)}, for a method.
      *
-     * @param ofCaller the {@link #boundConnection} from before the method could begin a transaction of its own
-     * @param raise what this call has stored just before it began a writing transaction
      * @param limit for the time between the last check and the commit
      */
-    void guard(
-            String name,
-            long fencingToken,
-            @Nullable Object ofCaller,
-            Optional<Raise> raise,
-            Optional<IdleLimit> limit) {
+    void guard(String name, long fencingToken, Beginning beginning, Optional<IdleLimit> limit) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             throw new IllegalStateException("the fencing token of " + name + " can only be checked in a transaction:"
@@ -222,10 +223,11 @@ public final class FenceGuard {
         LockedRow.requireNotSuspended(dataSource, name, fencingToken);
         inTransaction(connection -> {
             var row = new GuardRow(connection, schema, name, fencingToken);
-            boolean hasJoined = holder.equals(ofCaller);
+            boolean hasJoined = holder.equals(beginning.ofCaller());
             // An application may choose a tenant's database or schema only for the transaction. Other holders check
             // the row there, so the token must be in it before the first read.
-            var inSameDatabase = raise.filter(left -> !hasJoined && left.key().equals(row.key()));
+            var inSameDatabase = Optional.ofNullable(beginning.unsynced().get(name))
+                    .filter(left -> !hasJoined && left.key().equals(row.key()));
             var reliable = inSameDatabase.filter(Raise::isInOnlyTable);
             int isolation = inSameDatabase.map(FenceGuard::isolationAfter).orElseGet(row::isolation);
             var lastCheck = new BeforeCommit(this, name, fencingToken, isolation, reliable, limit);

@@ -8,6 +8,7 @@ import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.aop.RefreshAdvisor;
+import dev.synod.spring.fence.FenceGuard.Beginning;
 import dev.synod.spring.transaction.CallerScope;
 import dev.synod.spring.transaction.EarlierReads;
 import java.lang.reflect.Method;
@@ -95,16 +96,8 @@ public sealed interface FencedInterceptor extends FencingAdvice {
     /** The interceptor outside the transaction. */
     record Outside(FenceGuards guards, FencedNames names) implements FencedInterceptor {
 
-        /** Under this key, a call carries its {@link Entry} to the inner interceptor. */
+        /** Under this key, a call carries its {@link Beginning} to the inner interceptor. */
         private static final String ENTRY = Outside.class.getName();
-
-        /**
-         * What was before the method's transaction.
-         *
-         * @param ofCaller the connection of its caller
-         * @param unsynced the rows that it has raised without a sync, by name
-         */
-        private record Entry(@Nullable Object ofCaller, Map<String, Raise> unsynced) {}
 
         @Override
         public @Nullable Object invoke(MethodInvocation call) throws Throwable {
@@ -113,7 +106,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             CurrentLease.requireEnclosingValid();
             var method = method(call);
             var guard = guards.of(method, type(call));
-            var entry = new Entry(guard.boundConnection(), new HashMap<>());
+            var entry = new Beginning(guard.boundConnection(), new HashMap<>());
             ((ProxyMethodInvocation) call).setUserAttribute(ENTRY, entry);
             guards.suspendingAsMethod(method, type(call), () -> {
                 if (!guard.hasTransaction()) {
@@ -123,7 +116,7 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             return call.proceed();
         }
 
-        private void raise(MethodInvocation call, Method method, Lease lease, Entry entry) {
+        private void raise(MethodInvocation call, Method method, Lease lease, Beginning entry) {
             if (guards.sync(method, type(call)) == Raise.Sync.AT_ONCE) {
                 raise(method, type(call), call.getArguments(), lease);
                 return;
@@ -159,12 +152,11 @@ public sealed interface FencedInterceptor extends FencingAdvice {
             var method = method(call);
             var tokens = names.tokens(method, call.getArguments(), lease);
             var guard = guards.of(method, type(call));
-            var entry = ((ProxyMethodInvocation) call).getUserAttribute(Outside.ENTRY) instanceof Outside.Entry given
+            var entry = ((ProxyMethodInvocation) call).getUserAttribute(Outside.ENTRY) instanceof Beginning given
                     ? given
-                    : new Outside.Entry(null, Map.of());
+                    : new Beginning(null, Map.of());
             var limit = ttl.get().map(IdleLimit::new);
-            explained(lease, () -> tokens.forEach((name, token) -> guard.guard(
-                    name, token, entry.ofCaller(), Optional.ofNullable(entry.unsynced().get(name)), limit)));
+            explained(lease, () -> tokens.forEach((name, token) -> guard.guard(name, token, entry, limit)));
             if (names.refreshes(method)) {
                 EarlierReads.refresh(tokens);
             }

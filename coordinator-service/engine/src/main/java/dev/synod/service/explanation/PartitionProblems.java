@@ -100,14 +100,18 @@ public final class PartitionProblems {
             var owned = keys.stream()
                     .filter(key -> key.token().number() == tokens.getOrDefault(key.key(), 0L))
                     .toList();
-            report("keys-failed", method + " has failed for", owned, KeyFiringView::failure,
-                    "Read the log of the key's owner. The next firing calls the method again.");
-            report("keys-missed", method + " has missed firings of", owned, KeyFiringView::missed,
-                    "Check whether the next call does their work too. It ends this problem.");
-            report("keys-overdue", method + " is overdue for", owned, key -> overdue(key).map(since -> key.isDue()
-                            ? "The call for " + viewer.at(key.firing()) + " still runs, or waits for other keys."
-                            : "No call has begun for " + viewer.at(since) + "."),
-                    "Look at the threads of the key's owner. If calls take long, set timeout or concurrency.");
+            describe(owned, KeyFiringView::failure).ifPresent(which -> add(
+                    "keys-failed",
+                    method + " has failed for " + which,
+                    "Read the log of the key's owner. The next firing calls the method again."));
+            describe(owned, KeyFiringView::missed).ifPresent(which -> add(
+                    "keys-missed",
+                    method + " has missed firings of " + which,
+                    "Check whether the next call does their work too. It ends this problem."));
+            describe(owned, this::delay).ifPresent(which -> add(
+                    "keys-overdue",
+                    method + " is overdue for " + which,
+                    "Look at the threads of the key's owner. If calls take long, set timeout or concurrency."));
         });
     }
 
@@ -134,28 +138,23 @@ public final class PartitionProblems {
         return Optional.of(firing).filter(viewer.now().minus(GRACE)::isAfter);
     }
 
-    /** One problem for all keys that have a cause, with the cause of the first. */
-    private void report(
-            String code,
-            String what,
-            List<KeyFiringView> keys,
-            Function<KeyFiringView, Optional<String>> cause,
-            String remedy) {
+    private Optional<String> delay(KeyFiringView key) {
+        return overdue(key).map(since -> key.isDue()
+                ? "The call for " + viewer.at(key.firing()) + " still runs, or waits for other keys."
+                : "No call has begun for " + viewer.at(since) + ".");
+    }
+
+    /** Names the keys that have a cause, with the cause of the first; empty if none has one. */
+    private Optional<String> describe(List<KeyFiringView> keys, Function<KeyFiringView, Optional<String>> cause) {
         var concerned = keys.stream().filter(key -> cause.apply(key).isPresent()).toList();
-        if (concerned.isEmpty()) {
-            return;
-        }
         var names = concerned.stream().limit(MOST_NAMED).map(KeyFiringView::key).collect(Collectors.joining(", "));
-        var first = concerned.getFirst();
-        add(
-                code,
-                what + " " + counted(concerned.size(), "key") + " of " + group.group() + ": " + names
-                        + (concerned.size() > MOST_NAMED ? " and " + (concerned.size() - MOST_NAMED) + " more." : ".")
-                        + cause.apply(first)
-                                .filter(text -> !text.isEmpty())
-                                .map(text -> " For " + first.key() + ": " + text)
-                                .orElse(""),
-                remedy);
+        var more = concerned.size() > MOST_NAMED ? " and " + (concerned.size() - MOST_NAMED) + " more." : ".";
+        return concerned.stream().findFirst().map(first -> counted(concerned.size(), "key") + " of " + group.group()
+                + ": " + names + more
+                + cause.apply(first)
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> " For " + first.key() + ": " + text)
+                        .orElse(""));
     }
 
     private void add(String code, String text, String remedy) {

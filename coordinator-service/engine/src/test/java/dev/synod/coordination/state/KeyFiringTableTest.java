@@ -39,9 +39,9 @@ class KeyFiringTableTest {
     /** A state in which each field has several values. */
     static CoordinationState varied() {
         var test = new KeyFiringTableTest();
-        test.report(test.first, DUE, test.one, Optional.of("no owner"), NONE);
+        test.report(test.first, DUE, test.one, Optional.of("no owner"));
         var other = test.own("q", "globex");
-        test.report(other, DONE, test.two, NONE, Optional.of("no paper"));
+        test.report(other, DONE, test.two, Optional.of("no paper"));
         test.play.say(new Command.ReportKeys(other.session(), "tenants", new JobName("bill"), "every PT1M", List.of(
                 new KeyReport("globex", other.token(), test.one, TAKEN, NONE, NONE))));
         var election = new ElectionName("shards:partitions:0");
@@ -71,7 +71,7 @@ class KeyFiringTableTest {
     @Test
     void aLateOrRepeatedReportOpensNoFiringAgain() {
         report(first, DUE, two);
-        var done = report(first, DONE, two, NONE, Optional.of("no paper"));
+        var done = report(first, DONE, two, Optional.of("no paper"));
 
         assertThat(List.of(report(first, DUE, two), report(first, DUE, one), report(first, DONE, two)))
                 .containsOnly(done);
@@ -80,8 +80,8 @@ class KeyFiringTableTest {
 
     @Test
     void aFailureStaysUntilACallSucceedsAndAMissUntilTheNextFiring() {
-        report(first, DUE, one, Optional.of("no owner"), NONE);
-        var failed = report(first, DONE, one, NONE, Optional.of("no paper")).getFirst();
+        report(first, DUE, one, Optional.of("no owner"));
+        var failed = report(first, DONE, one, Optional.of("no paper")).getFirst();
         assertThat(List.of(failed.missed(), failed.failure()))
                 .containsExactly(Optional.of("no owner"), Optional.of("no paper"));
 
@@ -91,7 +91,7 @@ class KeyFiringTableTest {
     }
 
     @Test
-    void anotherScheduleAndARestoredClusterBeginAnew() {
+    void anotherScheduleAndARestoredClusterBeginAgain() {
         report(first, DUE, one);
         var taken = new KeyReport("acme", first.token(), two, TAKEN, NONE, NONE);
         play.say(new Command.ReportKeys(first.session(), "tenants", new JobName("sync"), "every PT1M", List.of(taken)));
@@ -147,8 +147,8 @@ class KeyFiringTableTest {
         var other = own("q", "globex");
         play.say(new Command.SetMemoryLimit(play.coordination.memory().used()));
 
-        assertThat(play.say(command(other, TAKEN, one, NONE, NONE))).isInstanceOf(Outcome.QuotaReached.class);
-        assertThat(report(first, DONE, one, NONE, Optional.of("no paper")))
+        assertThat(play.say(command(other, TAKEN, one, NONE))).isInstanceOf(Outcome.QuotaReached.class);
+        assertThat(report(first, DONE, one, Optional.of("no paper")))
                 .containsExactly(new KeyFiringView("acme", first.token(), HOURLY, one, false, NONE, Optional.of("")));
     }
 
@@ -166,17 +166,17 @@ class KeyFiringTableTest {
     }
 
     private List<KeyFiringView> report(Owned key, Stage stage, Instant firing) {
-        return report(key, stage, firing, NONE, NONE);
+        return report(key, stage, firing, NONE);
     }
 
-    private List<KeyFiringView> report(
-            Owned key, Stage stage, Instant firing, Optional<String> missed, Optional<String> failure) {
-        return ((Outcome.KeysReported) play.say(command(key, stage, firing, missed, failure))).firings();
+    private List<KeyFiringView> report(Owned key, Stage stage, Instant firing, Optional<String> cause) {
+        return ((Outcome.KeysReported) play.say(command(key, stage, firing, cause))).firings();
     }
 
-    private static Command command(
-            Owned key, Stage stage, Instant firing, Optional<String> missed, Optional<String> failure) {
-        var report = new KeyReport(key.key(), key.token(), firing, stage, missed, failure);
+    /** @param cause of a miss if the firing is due, and else of a failure */
+    private static Command command(Owned key, Stage stage, Instant firing, Optional<String> cause) {
+        var report = new KeyReport(
+                key.key(), key.token(), firing, stage, stage == DUE ? cause : NONE, stage == DUE ? NONE : cause);
         return new Command.ReportKeys(key.session(), "tenants", new JobName("sync"), HOURLY, List.of(report));
     }
 

@@ -81,7 +81,7 @@ class PartitionController {
 
     @PostMapping(path = "/{group}/methods/{method}/firings", consumes = MediaTypes.JSON)
     @AcceptsParameters(ApiParameter.SYNOD_CONTEXT)
-    @RequiresRight(value = Operation.STAND_IN_ELECTIONS, to = RequiresRight.Scope.NAMES_IN_STATE)
+    @RequiresRight(value = Operation.STAND_IN_ELECTIONS, to = RequiresRight.Scope.NAMES_IN_STATE, forceable = true)
     @ApiOperation(
             description = "Stores how far a scheduled method is for keys that the session owns, and returns the stored"
                     + " firing of each. Needs feature level 13.",

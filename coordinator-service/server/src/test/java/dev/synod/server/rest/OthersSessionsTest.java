@@ -95,6 +95,13 @@ class OthersSessionsTest {
                             Attempt.ending("/v1/elections/{name}/candidates/own", "candidate.withdrawn"))),
             entry("POST /v1/elections/{election}/transfer", List.of()),
             entry(
+                    "POST /v1/partitions/{group}/methods/{method}/firings",
+                    List.of(Attempt.of(
+                            "/v1/partitions/{name}/methods/m/firings",
+                            "{\"session\":\"{session}\",\"schedule\":\"s\",\"firings\":[{\"key\":\"k\","
+                                    + "\"fencingToken\":1,\"firing\":\"" + FIRING + "\",\"stage\":\"due\"}]}",
+                            200))),
+            entry(
                     "PUT /v1/jobs/{job}/runs/{firing}",
                     List.of(Attempt.of("/v1/jobs/{name}/runs/" + FIRING, "{\"session\":\"{session}\"}", 200))),
             entry(
