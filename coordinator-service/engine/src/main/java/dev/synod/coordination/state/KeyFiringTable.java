@@ -32,7 +32,7 @@ import java.util.TreeSet;
 final class KeyFiringTable implements StateSection {
 
     /** A firing further ahead is refused: it would keep all firings before it from the next owners. */
-    private static final Duration MOST_AHEAD = Duration.ofMinutes(10);
+    private static final Duration MOST_AHEAD = Duration.ofMinutes(1);
 
     private static final Duration BETWEEN_SWEEPS = Duration.ofHours(1);
 
