@@ -144,9 +144,9 @@ final class KeyFiringTable implements StateSection {
             isDue = report.stage() == Stage.DUE;
             missed = kept(report.missed());
             failure = isDue ? failure : kept(report.failure());
-        } else if (report.stage() == Stage.DONE && report.firing().equals(firing) && isDue) {
-            isDue = false;
-            failure = kept(report.failure());
+        } else if (report.stage() != Stage.TAKEN && report.firing().equals(firing) && isDue) {
+            isDue = report.stage() == Stage.DUE;
+            failure = isDue && report.failure().isEmpty() ? failure : kept(report.failure());
         }
         return new KeyFiringView(before.key(), report.token(), before.schedule(), firing, isDue, missed, failure);
     }
