@@ -57,10 +57,15 @@ final class LogRecovery {
 
     /** What instances declare and request after the entry is later, so the setting acts once. */
     private boolean hasDueWorkFromBefore(Position restore) {
-        return jobs().flatMap(job -> Stream.concat(
-                        job.schedule().stream().map(ScheduleView::position),
-                        job.waiting().stream().map(RequestView::position)))
-                .anyMatch(restore::isAfter);
+        var state = log.state().whole();
+        var ofJobs = jobs().flatMap(job -> Stream.concat(
+                job.schedule().stream().map(ScheduleView::position),
+                job.waiting().stream().map(RequestView::position)));
+        var ofKeys = state.groupsWithFirings().stream()
+                .flatMap(group -> state.keyFirings(group).values().stream())
+                .flatMap(List::stream)
+                .map(key -> new Position(key.token().number()));
+        return Stream.concat(ofJobs, ofKeys).anyMatch(restore::isAfter);
     }
 
     private Stream<JobHistory> jobs() {

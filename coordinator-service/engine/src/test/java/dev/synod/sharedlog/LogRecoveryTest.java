@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.coordination.Command;
 import dev.synod.coordination.JobHistory;
+import dev.synod.coordination.KeyReport;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
 import dev.synod.coordination.RequestView;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.ScheduleView;
+import dev.synod.coordination.name.CandidateName;
+import dev.synod.coordination.name.ElectionName;
+import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.coordination.state.CoordinationState;
 import dev.synod.sharedlog.LogStore.NewRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,6 +116,24 @@ class LogRecoveryTest extends ReplicaFixture {
 
         assertThat(history(second).schedule()).isPresent();
         assertThat(submit(first, acquire(session))).isInstanceOf(Outcome.Held.class);
+    }
+
+    @Test
+    void theFiringOfAKeyOutlivesLostCommitsButNoRestore() {
+        var one = start(settings);
+        var session = open(one);
+        var key = new ElectionName("tenants:partitions:acme");
+        var owner = new Command.Owner.InSession(session);
+        submit(one, new Command.EnterElection(key, new CandidateName("c"), owner, "", 0));
+        var token = FencingToken.grantedAt(one.replica().applied());
+        var due = new KeyReport("acme", token, FIRING, KeyReport.Stage.DUE, Optional.empty(), Optional.empty());
+        submit(one, new Command.ReportKeys(session, "tenants", JOB, "every PT1M", List.of(due)));
+
+        loseARow(one);
+        assertThat(answer(one.replica().read(CoordinationState::groupsWithFirings, WITHIN))).containsExactly("tenants");
+
+        var restored = start(settings.restoredAt(databaseTime(one)));
+        assertThat(answer(restored.replica().read(CoordinationState::groupsWithFirings, WITHIN))).isEmpty();
     }
 
     @Test
