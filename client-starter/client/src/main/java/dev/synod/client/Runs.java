@@ -1,7 +1,6 @@
 package dev.synod.client;
 
 import dev.synod.api.DueRun;
-import dev.synod.api.DueRuns;
 import dev.synod.api.Run;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,13 +30,6 @@ public interface Runs {
 
     /** As {@link #tryClaim(ClaimOptions)}, for a firing that has a schedule or retries, or that is repeated. */
     Claim tryClaim(ClaimOptions claim, ClaimTerms terms);
-
-    /**
-     * Tells Synod that this process can run a job, and returns the firings that wait for a process: requested, to be
-     * retried, missed or abandoned. Waits until there is one and the job has changed after {@code position}, at most
-     * {@code wait}.
-     */
-    DueRuns due(JobOptions job, long position, Duration wait);
 
     /**
      * Tells Synod which jobs this process has, and waits for their news with one request. Returns at once for each
@@ -148,9 +140,9 @@ public interface Runs {
     enum Role {
         /** It runs the job's schedule and declares it. It gets missed, abandoned, retried and requested firings. */
         SCHEDULED,
-        /** Its cron is "-". It gets requested firings only. */
+        /** Its cron is "-". It gets requested firings, and the retries and abandoned runs of runs by hand. */
         TURNED_OFF,
-        /** It has the bean, but schedules nothing. It gets requested firings, and says nothing of the schedule. */
+        /** It has the bean, but schedules nothing. It gets the same, and says nothing of the schedule. */
         ON_REQUEST,
         /** It makes calls that have no runs, such as those of a poller. It declares nothing, and gets only aborts. */
         CALLS_ONLY

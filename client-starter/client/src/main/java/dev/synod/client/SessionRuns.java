@@ -1,13 +1,21 @@
 package dev.synod.client;
 
 import dev.synod.api.ClaimRequest;
-import dev.synod.api.DueRuns;
 import dev.synod.api.JobNews;
 import dev.synod.api.OutcomeRequest;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.api.WatchJobsRequest;
+import dev.synod.client.Runs.Basis;
+import dev.synod.client.Runs.Claim;
+import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
+import dev.synod.client.Runs.ClaimedRun;
+import dev.synod.client.Runs.HungCall;
+import dev.synod.client.Runs.News;
+import dev.synod.client.Runs.Retries;
+import dev.synod.client.Runs.Watch;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,12 +71,6 @@ public final class SessionRuns implements Runs {
         this.executor = executor;
         hung = new HungReports(client, keeper, timers, executor, names.naming());
         keeper.onOpened(firstMissed::clear);
-    }
-
-    @Override
-    public DueRuns due(JobOptions job, long position, Duration wait) {
-        keeper.living().ifPresent(active -> names.declare(active, List.of(new Watch(job, Role.SCHEDULED, position))));
-        return client.dueRuns(names.naming().job(job.job()), job.catchUp(), position, wait);
     }
 
     @Override

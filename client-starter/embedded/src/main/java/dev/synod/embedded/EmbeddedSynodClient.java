@@ -2,6 +2,8 @@ package dev.synod.embedded;
 
 import static tools.jackson.core.TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES;
 
+import dev.synod.api.AbortRequest;
+import dev.synod.api.AbortedCalls;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
@@ -504,6 +506,11 @@ public final class EmbeddedSynodClient implements SynodClient {
     /** Deletes a topic, as an operator does. */
     public void deleteTopic(String topic) {
         call(context -> events.deleteTopic(topic, context));
+    }
+
+    /** Interrupts the runs and hung calls of a job, as {@code synod jobs abort} does. */
+    public AbortedCalls abort(String job, boolean force) {
+        return call(context -> hungCalls.abort(job, new AbortRequest(Optional.of(force)), "test", context));
     }
 
     @Override

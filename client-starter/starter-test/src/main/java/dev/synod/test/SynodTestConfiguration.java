@@ -7,6 +7,7 @@ import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
+import dev.synod.spring.schedule.SpringScheduling;
 import java.time.Clock;
 import java.time.ZoneId;
 import javax.sql.DataSource;
@@ -93,11 +94,14 @@ class SynodTestConfiguration {
     }
 
     /** Runs {@code @Scheduled} methods in the test's time. Schedulers that the application injects are not replaced. */
-    record VirtualScheduling(@Qualifier("synodScheduler") TaskScheduler scheduler) implements SchedulingConfigurer {
+    record VirtualScheduling(
+            @Qualifier("synodScheduler") TaskScheduler scheduler, ObjectProvider<SpringScheduling> synod)
+            implements SchedulingConfigurer {
 
         @Override
         public void configureTasks(ScheduledTaskRegistrar registrar) {
             registrar.setTaskScheduler(scheduler);
+            synod.ifAvailable(runner -> runner.configureTasks(registrar)); // it may have come before this one
         }
     }
 

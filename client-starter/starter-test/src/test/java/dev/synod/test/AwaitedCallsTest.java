@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.spring.CausalListener;
 import dev.synod.spring.LeaderOnly;
-import dev.synod.spring.aop.Caller;
+import dev.synod.spring.aop.CallOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,7 +38,7 @@ class AwaitedCallsTest {
     @Test
     void workThatATestLetsPassIsTheTests() throws Exception {
         try (var synod = SynodControl.begin()) {
-            assertThat(synod.passing(Duration.ofSeconds(1), Caller::current)).isEqualTo(Caller.TEST);
+            assertThat(synod.passing(Duration.ofSeconds(1), CallOrigin::current)).isEqualTo(CallOrigin.TEST);
         }
     }
 

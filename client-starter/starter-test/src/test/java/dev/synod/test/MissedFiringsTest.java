@@ -137,31 +137,31 @@ class MissedFiringsTest {
         assertThat(calls("report")).isEmpty();
     }
 
-    /** That leader may be of release 0.1.0, and have run the firing without a record. */
     @Test
-    void aFiringBeforeTheLeadersLastKeepAliveIsNotMadeUp() {
-        advanceTo(-5);
-        var session = leaderThatDies();
-        advanceTo(2);
-        synod.client().keepAlive(session);
+    void aFiringThatALivingLeaderHasLeftOutIsMadeUpByTheNext() {
+        try (var theirs = synod.otherLeads("reports")) {
+            assertThat(theirs.fencingToken()).isPositive();
+            advanceTo(10);
+            assertThat(calls("report")).isEmpty();
+        }
 
-        advanceTo(30);
-        assertThat(calls("report")).isEmpty();
+        advanceTo(11);
 
-        advanceTo(61);
         assertThat(calls("report")).hasSize(1);
     }
 
     @Test
-    void aFiringBeforeAHandOverIsNotMadeUp() {
-        try (var theirs = synod.otherLeads("reports")) {
-            assertThat(theirs.fencingToken()).isPositive();
-            advanceTo(2);
-        }
+    void aFiringThatTheLeaderBeforeHasRunIsNotMadeUp() {
+        advanceTo(-5);
+        var session = leaderThatDies();
+        advanceTo(0);
+        var claim = new ClaimRequest(Optional.of(session), Optional.empty(), Optional.of(1));
+        succeed(REPORT, firing, synod.client().claim(REPORT, firing, claim).fencingToken());
 
         advanceTo(30);
-
         assertThat(calls("report")).isEmpty();
+        advanceTo(61);
+        assertThat(calls("report")).hasSize(1);
     }
 
     /** If it ran without a record, and only this process were cut off, the next leader would repeat it. */

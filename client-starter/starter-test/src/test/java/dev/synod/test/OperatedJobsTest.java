@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,10 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Are firings made up, retried and repeated as a job says, by several instances? All jobs fire every ten minutes. */
@@ -78,13 +76,13 @@ class OperatedJobsTest {
         assertThat(town.operator().job("last").orElseThrow().missed()).as("its last run did their work").isZero();
         assertThat(town.operator().job("none").orElseThrow().missed()).isEqualTo(3);
         assertThat(minutes("none")).containsExactly(10L);
-        for (var job : List.of("none", REPORT)) {
-            assertThat(firings(job))
-                    .filteredOn(firing -> firing.state() == Firing.State.missed)
-                    .allMatch(firing -> firing.cause().equals(Optional.of(Firing.Cause.no_instance)))
-                    .extracting(Firing::firing)
-                    .containsExactly(at(40), at(30), at(20));
-        }
+        assertThat(firing(REPORT, 40).state()).isEqualTo(Firing.State.succeeded);
+        Map.of("none", List.of(at(40), at(30), at(20)), REPORT, List.of(at(30), at(20)))
+                .forEach((job, missed) -> assertThat(firings(job))
+                        .filteredOn(firing -> firing.state() == Firing.State.missed)
+                        .allMatch(firing -> firing.cause().equals(Optional.of(Firing.Cause.no_instance)))
+                        .extracting(Firing::firing)
+                        .isEqualTo(missed));
     }
 
     /** The run for minute 20 ends at 50:00, in the moment in which the scheduler calls. */
@@ -248,15 +246,8 @@ class OperatedJobsTest {
         return firings(job).stream().filter(one -> one.firing().equals(at(minute))).findFirst().orElseThrow();
     }
 
-    @EnableScheduling
-    @Import(Work.class)
-    static class Scheduling {
-
-        @Bean
-        TaskScheduler taskScheduler(Timers timers, Clock clock) {
-            return new VirtualScheduler(timers, clock);
-        }
-    }
+    @Import({Work.class, Town.VirtualScheduling.class})
+    static class Scheduling {}
 
     static class Work {
 
@@ -290,7 +281,7 @@ class OperatedJobsTest {
         }
 
         @Scheduled(cron = CRON, zone = "UTC")
-        @OncePerCluster("none")
+        @OncePerCluster(value = "none", catchUp = "none")
         public void none() {
             note("none");
         }

@@ -37,10 +37,13 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** Several processes of one application with a listener, their cluster, their database, and one time for all. */
 final class Town implements AutoCloseable {
@@ -94,6 +97,16 @@ final class Town implements AutoCloseable {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {}
+
+    /** Calls the scheduled methods of a process in the time of all. */
+    @EnableScheduling
+    static class VirtualScheduling {
+
+        @Bean
+        TaskScheduler taskScheduler(Timers timers, Clock clock) {
+            return new VirtualScheduler(timers, clock);
+        }
+    }
 
     /** One of the processes, from its start until it is closed. */
     final class Instance implements AutoCloseable {
@@ -286,7 +299,7 @@ final class Town implements AutoCloseable {
         return publisher.cursor(TOPIC, listener).orElseThrow();
     }
 
-    SynodClient operator() {
+    EmbeddedSynodClient operator() {
         return publisher;
     }
 

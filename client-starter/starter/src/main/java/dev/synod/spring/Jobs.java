@@ -5,9 +5,10 @@ import dev.synod.client.SynodException;
 import java.time.Instant;
 
 /**
- * Runs jobs at other times than their schedules say.
+ * Declares jobs in code, and runs jobs at other times than their schedules say.
  *
  * <pre>{@code
+ * jobs.schedule(JobDefinition.fixedRate("billing.invoices", Duration.ofHours(1)), invoices::send);
  * jobs.runNow("billing.invoices");
  * jobs.runAgain("billing.settlement", Instant.parse("2026-03-01T02:00:00Z"));
  * jobs.once("billing.seed-v2", () -> seed());
@@ -16,6 +17,22 @@ import java.time.Instant;
  * <p>The starter defines a bean of this type.
  */
 public interface Jobs {
+
+    /**
+     * Declares a job, as {@code @Scheduled} and {@link OncePerCluster} do on a method. Call it in each instance that is
+     * to run the job, at any time. It needs no {@code @EnableScheduling}. A second call with the same name replaces the
+     * job. {@code CurrentLease.run()} has the firing, and {@link Fenced} methods that the work calls get its token.
+     *
+     * @throws IllegalArgumentException if the name, the schedule or a rule is wrong, or if a method has this job
+     */
+    void schedule(JobDefinition job, Runnable work);
+
+    /**
+     * Removes a job that {@link #schedule} has declared from this instance. A run that has begun goes on.
+     *
+     * @return false if there is no such job
+     */
+    boolean cancel(String job);
 
     /**
      * Runs a job of this application now, in this process, as a run of its own. Its firing is the current time. Returns

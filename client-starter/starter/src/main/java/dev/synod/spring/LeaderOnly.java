@@ -30,8 +30,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * context has started, such as from {@code @PostConstruct}, are skipped. At a shutdown no more calls begin, and the
  * lead is handed over when the running ones have ended.
  *
- * <p>With {@code @Scheduled(cron = ...)}, a new leader makes up a firing that fell while its dead predecessor's session
- * was running out. It does not repeat a run that the predecessor had begun: {@link OncePerCluster} does.
+ * <p>If the election has scheduled methods, only an instance that schedules one of them is a candidate. With
+ * {@code cron}, a leader makes up the newest firing that nobody ran, if it is at most an hour late. It does not repeat
+ * a run that its predecessor had begun: {@link OncePerCluster} does.
  *
  * <p>If the method also needs a run, a lock or a permit, the lead is checked again when the call has them. If it is
  * lost by then, the method does not begin, and {@code otherwise} applies. As with {@link DistributedLock}, a call fails
@@ -63,4 +64,12 @@ public @interface LeaderOnly {
 
     /** What happens to a running call if this instance loses the lead. Default: the call continues. */
     WhenLost whenLost() default WhenLost.FENCE_ONLY;
+
+    /**
+     * How long a call may take, such as {@code 10m}. May contain placeholders. Default: no limit.
+     *
+     * <p>After that time its thread is interrupted, or its publisher cancelled, and its transactions cannot commit. It
+     * fails with a {@link java.util.concurrent.CancellationException}. It keeps its lead until its thread has ended.
+     */
+    String timeout() default "";
 }

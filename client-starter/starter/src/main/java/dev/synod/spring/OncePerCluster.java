@@ -62,14 +62,20 @@ public @interface OncePerCluster {
     boolean overlap() default false;
 
     /**
-     * Which firings are made up if they have no run, for example because no instance was running: {@code none},
-     * {@code last} for the newest firing, or a duration from 1s to 366d, such as {@code 3d}, for all of that time. May
-     * contain placeholders. Default: none.
+     * Which firings are made up if they have no run, for example because no instance was running. May contain
+     * placeholders. Default: recent.
      *
-     * <p>With a duration, they run one after the other, oldest first, and new firings wait for their turn. Firings
-     * during a pause of the job, or before the cluster knew its schedule, are not made up.
+     * <ul>
+     *   <li>{@code recent}: the newest firing, if it is at most an hour late and was not left out beside another run.
+     *   <li>{@code last}: the newest firing.
+     *   <li>A duration from 1s to 366d, such as {@code 3d}: all firings of that time. They run one after the other,
+     *       oldest first, and new firings wait for their turn.
+     *   <li>{@code none}.
+     * </ul>
+     *
+     * <p>Firings are never made up if the job was paused or turned off then, or the cluster did not know its schedule.
      */
-    String catchUp() default "none";
+    String catchUp() default "recent";
 
     /**
      * How many times a run that has thrown is repeated, 0 to 100, by any instance. Later firings do not wait for a
@@ -82,4 +88,12 @@ public @interface OncePerCluster {
      * contain placeholders. Default: 10s.
      */
     String retryPause() default "10s";
+
+    /**
+     * How long a call may take, such as {@code 10m}. May contain placeholders. Default: no limit.
+     *
+     * <p>After that time its thread is interrupted, or its publisher cancelled, and its transactions cannot commit. It
+     * fails with a {@link java.util.concurrent.CancellationException}. It keeps its run until its thread has ended.
+     */
+    String timeout() default "";
 }

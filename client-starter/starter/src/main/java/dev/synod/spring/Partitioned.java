@@ -17,9 +17,10 @@ import org.springframework.core.annotation.AliasFor;
  * public void sync() { sync(CurrentLease.partition().key()); }
  * }</pre>
  *
- * <p>The method has no parameters and returns nothing. Each call runs it for one key after the other, in the caller's
- * thread, each with its own transaction and fencing token. If it fails for a key, the other keys still get their turn,
- * and the call throws at the end. A key moves to another instance only when its running call has ended.
+ * <p>The method has no parameters and returns nothing. It is called for each key, with a transaction and a fencing
+ * token for that key. If it fails or hangs for a key, the other keys still get their turn. A key moves to another
+ * instance only when its running call has ended. If the application calls the method itself, the keys follow each other
+ * in the caller's thread, and the call throws at the end if one has failed.
  *
  * <p>A bean that is a {@link PartitionListener} hears which keys come and go, if it has this annotation on its class or
  * on a method. All annotations with one name share the keys and their owners, and one of them must give the keys.
@@ -56,6 +57,17 @@ public @interface Partitioned {
     /** How often the bean of {@link #keysFrom} is asked. It is also asked when another instance finds other keys. */
     String refreshEvery() default "10s";
 
+    /** For how many keys an instance calls a scheduled method at once, not counting hung calls. Default: 1. */
+    int concurrency() default 1;
+
     /** What happens to a running call if this instance loses its key. Default: the call continues. */
     WhenLost whenLost() default WhenLost.FENCE_ONLY;
+
+    /**
+     * How long a call may take, such as {@code 10m}. May contain placeholders. Default: no limit.
+     *
+     * <p>After that time its thread is interrupted, or its publisher cancelled, and its transactions cannot commit. It
+     * fails with a {@link java.util.concurrent.CancellationException}. It keeps its key until its thread has ended.
+     */
+    String timeout() default "";
 }

@@ -4,19 +4,24 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The firings of a schedule as instances declare it: {@code cron 0 0 2 * * * in Europe/Berlin}, {@code every PT1H}, or
  * several of these with {@code "; "} between them. The firings of a rate are its multiples since 1970.
+ *
+ * <p>An expression with fixed hours, such as {@code 0 30 2 * * *}, also fires once in the nights in which the clocks
+ * change. A time that they skip is due when they jump, and one that they repeat is due the first time.
  */
 public final class Timetable {
 
@@ -29,7 +34,10 @@ public final class Timetable {
     private static final Duration SHORTEST_RATE = Duration.ofMillis(1);
     private static final Duration LONGEST_RATE = Duration.ofDays(36_500);
 
-    private final List<UnaryOperator<Instant>> expressions = new ArrayList<>();
+    /** The third field has neither a wildcard nor a step. */
+    private static final Pattern FIXED_HOURS = Pattern.compile("\\s*\\S+\\s+\\S+\\s+[0-9,-]+\\s.*");
+
+    private final List<InZone> expressions = new ArrayList<>();
     private final List<Duration> rates = new ArrayList<>();
 
     private Timetable() {}
@@ -66,9 +74,9 @@ public final class Timetable {
     private void add(String part, Cron cron) {
         int in = part.lastIndexOf(IN);
         if (part.startsWith(CRON) && in > CRON.length()) {
-            var expression = cron.parse(part.substring(CRON.length(), in));
+            var fields = part.substring(CRON.length(), in);
             var zone = ZoneId.of(part.substring(in + IN.length()));
-            expressions.add(after -> next(expression, zone, after));
+            expressions.add(new InZone(cron.parse(fields), zone, FIXED_HOURS.matcher(fields).matches()));
             return;
         }
         var rate = part.startsWith(EVERY) ? Duration.parse(part.substring(EVERY.length())) : Duration.ZERO;
@@ -78,28 +86,65 @@ public final class Timetable {
         rates.add(rate);
     }
 
-    /**
-     * The first firing of an expression after this time; {@link Instant#MAX} if there is none. Where clocks are set
-     * back by half an hour, the expression may answer with the same time again, or with an earlier one: it is asked
-     * again for a little later.
-     */
-    public static Instant next(Expression expression, ZoneId zone, Instant after) {
-        for (var from = after; from.isBefore(after.plus(LONGEST_CHANGE)); from = from.plus(STEP)) {
-            var next = expression.next(from.atZone(zone));
-            if (next == null) {
-                return Instant.MAX;
+    private record InZone(Expression expression, ZoneId zone, boolean hasFixedHours) {
+
+        Instant next(Instant after) {
+            return hasFixedHours ? nextByLocalTime(after) : nextByInstant(after);
+        }
+
+        /**
+         * Where clocks are set back by half an hour, the expression may answer with the same time again, or with an
+         * earlier one: it is asked again for a little later.
+         */
+        private Instant nextByInstant(Instant after) {
+            for (var from = after; from.isBefore(after.plus(LONGEST_CHANGE)); from = from.plus(STEP)) {
+                var next = expression.next(from.atZone(zone));
+                if (next == null) {
+                    return Instant.MAX;
+                }
+                if (next.toInstant().isAfter(after)) {
+                    return next.toInstant();
+                }
             }
-            if (next.toInstant().isAfter(after)) {
-                return next.toInstant();
+            return Instant.MAX;
+        }
+
+        /** The expression is asked in UTC, where each local time exists once. */
+        private Instant nextByLocalTime(Instant after) {
+            var local = expression.next(after.atZone(zone).withZoneSameLocal(ZoneOffset.UTC));
+            for (; local != null; local = expression.next(local)) {
+                var time = local.toLocalDateTime();
+                var change = zone.getRules().getTransition(time);
+                var firing = change != null && change.isGap() ? change.getInstant() : time.atZone(zone).toInstant();
+                if (firing.isAfter(after)) {
+                    return firing;
+                }
+            }
+            return Instant.MAX;
+        }
+    }
+
+    /** When the clocks show the times of the firings after one time and until another once more, without a firing. */
+    public List<Instant> repeated(Instant after, Instant until) {
+        var again = new TreeSet<Instant>();
+        for (var one : expressions) {
+            var change = one.zone().getRules().nextTransition(after);
+            if (one.hasFixedHours() && change != null && change.isOverlap()) {
+                var shift = change.getDuration().negated();
+                var from = Collections.max(List.of(after, change.getInstant().minus(shift).minusNanos(1)));
+                var end = Collections.min(List.of(until, change.getInstant().minusNanos(1)));
+                for (var firing = one.next(from); !firing.isAfter(end); firing = one.next(firing)) {
+                    again.add(firing.plus(shift));
+                }
             }
         }
-        return Instant.MAX;
+        return again.stream().filter(time -> !has(time)).toList();
     }
 
     /** The first firing after this time; {@link Instant#MAX} if there is none. */
     public Instant next(Instant after) {
         return Stream.concat(
-                        expressions.stream().map(expression -> expression.apply(after)),
+                        expressions.stream().map(expression -> expression.next(after)),
                         rates.stream().map(rate -> next(rate, after)))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();

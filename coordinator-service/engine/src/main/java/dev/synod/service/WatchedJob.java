@@ -109,7 +109,7 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUpRule> catchUp, long
         Instant settled = hasOwnTime ? now.minus(OWN_TIME) : now;
         var missed = calendar.flatMap(which.map(CatchUpRule::next).orElse(any -> Optional.empty()))
                 .filter(firing -> !firing.isAfter(settled));
-        var runs = facts.due().due(missed, now).stream().filter(this::isHeard).toList();
+        var runs = facts.due().due(missed, now).stream().filter(run -> isHeard(run, history, clock)).toList();
         var aborts = notes.aborts().stream()
                 .filter(abort -> abort.job().equals(name) && abort.at().plus(ABORT_LASTS).isAfter(now))
                 .toList();
@@ -129,8 +129,14 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUpRule> catchUp, long
                 Stream.concat(nextFiring.stream(), nextRetry).min(Comparator.naturalOrder()).orElse(Instant.MAX));
     }
 
-    private boolean isHeard(DueRun run) {
-        return hears == Hears.ALL || (hears == Hears.REQUESTS && run.kind() == DueRun.Kind.requested);
+    /** A run by hand is no firing of the schedule. It is retried and taken over wherever it could be requested. */
+    private boolean isHeard(DueRun run, JobHistory history, JobClock clock) {
+        return switch (hears) {
+            case ALL -> true;
+            case REQUESTS -> run.kind() == DueRun.Kind.requested
+                    || clock.calendar(history).timetable().filter(times -> times.has(run.firing())).isEmpty();
+            case ABORTS -> false;
+        };
     }
 
     /** Rounds a time up, so that one look at the state serves many jobs. */

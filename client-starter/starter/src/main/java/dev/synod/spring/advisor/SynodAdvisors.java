@@ -4,7 +4,6 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
-import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.CausalEvent;
@@ -20,9 +19,9 @@ import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.RunningCalls;
 import dev.synod.spring.event.CausalEventGuardFactory;
 import dev.synod.spring.event.OutboxPort;
+import dev.synod.spring.job.JobContext;
 import dev.synod.spring.job.LeaderJobs;
 import dev.synod.spring.job.OncePerClusterGuardFactory;
-import dev.synod.spring.job.ScheduledRunGuard;
 import dev.synod.spring.leader.ElectionRegistry;
 import dev.synod.spring.leader.LeaderOnlyGuardFactory;
 import dev.synod.spring.lock.ClusterConcurrencyLimitGuardFactory;
@@ -30,6 +29,7 @@ import dev.synod.spring.lock.DistributedLockGuardFactory;
 import dev.synod.spring.lock.LockSource;
 import dev.synod.spring.partition.PartitionRegistry;
 import dev.synod.spring.partition.PartitionedGuardFactory;
+import dev.synod.spring.schedule.Runner;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -62,6 +62,8 @@ public final class SynodAdvisors {
     private final RunningCalls running = new RunningCalls();
     private final OncePerClusterGuardFactory jobs;
     private final LeaderJobs leaderJobs;
+    private final PartitionedGuardFactory partitioned;
+    private final Runner runner;
     private final Map<Class<? extends Annotation>, GuardInterceptor> interceptors;
 
     public SynodAdvisors(Ports ports, AnnotationTexts texts) {
@@ -69,18 +71,17 @@ public final class SynodAdvisors {
         registry = new ElectionRegistry(ports.elections());
         partitions = new PartitionRegistry(texts);
         var threads = running.counting(ports.threads()); // they also run what depends on a stage
-        jobs = new OncePerClusterGuardFactory(
-                new ScheduledRunGuard.Context(
-                        ports.runs(), ports.session(), ports.timers(), ports.clock(), running, threads),
-                texts);
-        leaderJobs = new LeaderJobs(
-                new LeaderOnlyGuardFactory(registry, texts), jobs, texts, ports.client(), ports.threads());
+        runner = new Runner(new Runner.Ports(ports.runs(), ports.timers(), ports.clock(), ports.threads()), texts);
+        var ofJobs = new JobContext(runner, ports.session(), running, threads);
+        jobs = new OncePerClusterGuardFactory(ofJobs);
+        leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, ofJobs);
+        partitioned = new PartitionedGuardFactory(partitions, runner);
         var context = new LockSource.Context(locks, running, texts, threads);
         interceptors = Map.of(
                 LeaderOnly.class,
-                new GuardInterceptor(jobs.behind(leaderJobs)),
+                new GuardInterceptor(leaderJobs),
                 Partitioned.class,
-                new GuardInterceptor(new PartitionedGuardFactory(partitions)),
+                new GuardInterceptor(partitioned),
                 OncePerCluster.class,
                 new GuardInterceptor(jobs),
                 DistributedLock.class,
@@ -95,7 +96,7 @@ public final class SynodAdvisors {
     /**
      * The beans that the annotations use. Each is looked up on first use.
      *
-     * @param clock decides to which firing a call belongs
+     * @param clock tells when a firing is due
      * @param threads for work that waits for Synod without a calling thread
      */
     public record Ports(
@@ -104,7 +105,6 @@ public final class SynodAdvisors {
             Supplier<Runs> runs,
             Supplier<Events> events,
             Supplier<OutboxPort> outbox,
-            Supplier<SynodClient> client,
             Supplier<SynodSession> session,
             Supplier<Timers> timers,
             Clock clock,
@@ -173,8 +173,19 @@ public final class SynodAdvisors {
         return jobs;
     }
 
-    public LeaderJobs leaderJobs() {
-        return leaderJobs;
+    public Runner runner() {
+        return runner;
+    }
+
+    /** Gives the runner the method of a bean that is ready, if it has to call or watch it. */
+    public void calledOn(Method method, Object bean, Class<?> target, Set<Class<? extends Annotation>> annotations) {
+        if (annotations.contains(LeaderOnly.class) && leaderJobs.hasWork(method)) {
+            runner.calledOn(leaderJobs.work(method, bean, target), bean);
+        } else if (annotations.contains(OncePerCluster.class)) {
+            runner.calledOn(jobs.work(method, bean, target), bean);
+        } else if (annotations.contains(Partitioned.class)) {
+            runner.calledOn(partitioned.work(method, bean, target), bean);
+        }
     }
 
     public List<Class<? extends Annotation>> annotations() {

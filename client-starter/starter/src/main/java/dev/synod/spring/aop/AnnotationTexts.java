@@ -27,7 +27,6 @@ import org.springframework.expression.AccessException;
 import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.PropertyAccessor;
 import org.springframework.expression.TypedValue;
-import org.springframework.expression.spel.support.MapAccessor;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 import org.springframework.expression.spel.support.StandardTypeLocator;
 
@@ -63,7 +62,12 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException if a setting or a bean in it does not exist
      */
     public String constant(String text, Method method) {
-        return resolved(text, method, this::constant);
+        return constant(text, MisusedAnnotationException.named(method));
+    }
+
+    /** @param annotated for the message */
+    public String constant(String text, String annotated) {
+        return resolved(text, annotated, this::constant);
     }
 
     /**
@@ -105,12 +109,12 @@ public final class AnnotationTexts {
         return Optional.empty();
     }
 
-    private static String resolved(String text, Method method, UnaryOperator<String> resolver) {
+    private static String resolved(String text, String annotated, UnaryOperator<String> resolver) {
         try {
             return resolver.apply(text);
         } catch (IllegalArgumentException | BeansException e) {
             throw new MisusedAnnotationException(
-                    method,
+                    annotated,
                     "has '" + text + "' in an annotation, which has no value: " + e.getMessage(),
                     "Correct it, or define the setting or bean. A setting may have a default: ${setting:default}.");
         }
@@ -122,10 +126,15 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException if it is none, or negative
      */
     public Duration duration(String attribute, String text, Method method) {
-        var resolved = constant(text, method).strip();
+        return duration(attribute, text, MisusedAnnotationException.named(method));
+    }
+
+    /** @param annotated for the message */
+    public Duration duration(String attribute, String text, String annotated) {
+        var resolved = constant(text, annotated).strip();
         if (SettingValues.lacksUnit(resolved)) {
             throw new MisusedAnnotationException(
-                    method,
+                    annotated,
                     "has " + attribute + " = '" + text + "', a number without a unit",
                     "Write " + resolved + "s for seconds, or " + resolved + "ms for milliseconds.");
         }
@@ -138,7 +147,24 @@ public final class AnnotationTexts {
             // Reported below, with the method's name.
         }
         throw new MisusedAnnotationException(
-                method, "has " + attribute + " = '" + text + "', which is not a duration", "Write 500ms, 5s or 1m.");
+                annotated, "has " + attribute + " = '" + text + "', which is not a duration", "Write 500ms, 5s or 1m.");
+    }
+
+    /**
+     * The attribute {@code timeout}; empty if it is not set.
+     *
+     * @throws MisusedAnnotationException if it is no positive duration
+     */
+    public Optional<Duration> timeout(String text, String annotated) {
+        if (constant(text, annotated).isBlank()) {
+            return Optional.empty();
+        }
+        var timeout = duration("timeout", text, annotated);
+        if (timeout.isZero()) {
+            throw new MisusedAnnotationException(
+                    annotated, "has timeout = 0, which would end each call", "Write a time such as 10m, or none.");
+        }
+        return Optional.of(timeout);
     }
 
     /**
@@ -163,7 +189,7 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException if it is not valid SpEL, uses an unknown parameter, or can never be a name
      */
     public NameTemplate name(String text, Method method) {
-        return NameTemplate.of(resolved(text, method, this::placeholders), method, this);
+        return NameTemplate.of(placeholders(text, method), method, this);
     }
 
     /**
@@ -172,7 +198,7 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException as {@link #name}
      */
     public NameTemplate key(String text, Method method) {
-        return NameTemplate.ofResult(resolved(text, method, this::placeholders), method, this);
+        return NameTemplate.ofResult(placeholders(text, method), method, this);
     }
 
     /**
@@ -187,6 +213,10 @@ public final class AnnotationTexts {
                     "has the name '" + name + "', but names that begin with 'synod.' are reserved for the cluster",
                     "Write a name with another beginning in the annotation.");
         }
+    }
+
+    private String placeholders(String text, Method method) {
+        return resolved(text, MisusedAnnotationException.named(method), this::placeholders);
     }
 
     private String placeholders(String text) {

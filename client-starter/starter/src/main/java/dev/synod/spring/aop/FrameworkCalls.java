@@ -10,7 +10,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Knows at the start which methods a framework calls, and whose normal return it takes for work that was done. For the
- * methods that these call, see {@link Caller}. All types are named by text, because the application may not have them.
+ * methods that these call, see {@link CallOrigin}. All types are named by text, because the application may not have
+ * them.
  */
 public final class FrameworkCalls {
 

@@ -47,6 +47,11 @@ public record LeaseInvocation(
         return new LeaseInvocation(method, other, end, otherwise, fallback, whenLost, leaseParameter, isOuter);
     }
 
+    /** The same rules, but the source can cancel a call. */
+    public LeaseInvocation cancelling() {
+        return new LeaseInvocation(method, source, end, otherwise, fallback, WhenLost.CANCEL, leaseParameter, isOuter);
+    }
+
     @Override
     public @Nullable Object call(MethodInvocation invocation) throws Throwable {
         var before = OuterLeases.take();
@@ -132,11 +137,11 @@ public record LeaseInvocation(
     @Nullable Object proceed(MethodInvocation invocation, Lease lease, OuterLeases before) throws Throwable {
         before.requireValid();
         if (!isOuter) {
-            return invocation.proceed();
+            return source.proceed(lease, invocation);
         }
         before.passOn(lease);
         try {
-            return invocation.proceed();
+            return source.proceed(lease, invocation);
         } finally {
             OuterLeases.take();
         }
@@ -217,7 +222,7 @@ public record LeaseInvocation(
         if (rule != Otherwise.AUTO) {
             return rule;
         }
-        return Caller.current() == Caller.REQUEST_OR_MESSAGE ? Otherwise.FAIL : Otherwise.SKIP;
+        return CallOrigin.current() == CallOrigin.REQUEST_OR_MESSAGE ? Otherwise.FAIL : Otherwise.SKIP;
     }
 
     /** Handles a call that may not run in this process now. */

@@ -3,6 +3,7 @@ package dev.synod.spring.aop;
 import dev.synod.client.Lease;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the leases under which the calls of a method run. */
@@ -12,6 +13,11 @@ public interface LeaseSource {
      * The lease of a call; empty if the call may not run in this process now. Pass each lease to {@link #leave} once.
      */
     Optional<? extends Lease> enter(@Nullable Object[] arguments);
+
+    /** Calls the next annotation or the method itself, under this lease. */
+    default @Nullable Object proceed(Lease lease, MethodInvocation invocation) throws Throwable {
+        return invocation.proceed();
+    }
 
     /**
      * Ends the use of a lease. Called once for each lease, when the call is over, and also the transaction that its

@@ -15,6 +15,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.context.annotation.Scope;
 import org.springframework.core.KotlinDetector;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -36,7 +37,7 @@ final class ReactorCalls {
         var watched = SkippedCall.watched(invocation); // the invocation's attributes belong to all subscriptions
         var ofCaller = LeaseInvocation.here(guard.otherwise()); // another thread may subscribe
         return guard.end().publisher().of(Flux.deferContextual(context -> {
-            boolean isAwaited = ofCaller == Otherwise.FAIL || context.hasKey(Caller.REQUEST_OR_MESSAGE);
+            boolean isAwaited = ofCaller == Otherwise.FAIL || context.hasKey(CallOrigin.REQUEST_OR_MESSAGE);
             var otherwise = guard.otherwise() == Otherwise.AUTO && isAwaited ? Otherwise.FAIL : guard.otherwise();
             // An invocation can proceed only once.
             var call = (ProxyMethodInvocation) first.invocableClone();

@@ -42,7 +42,7 @@ public record WorkResult(Optional<Throwable> failure, Optional<String> skipped) 
         return new WorkResult(Optional.empty(), Optional.of(reason));
     }
 
-    static WorkResult failed(Throwable failure) {
+    public static WorkResult failed(Throwable failure) {
         return failure instanceof OuterLeases.Lost
                 ? skipped(String.valueOf(failure.getMessage()))
                 : new WorkResult(Optional.of(failure), Optional.empty());

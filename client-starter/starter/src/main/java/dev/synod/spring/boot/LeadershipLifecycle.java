@@ -2,7 +2,6 @@ package dev.synod.spring.boot;
 
 import dev.synod.api.DurationText;
 import dev.synod.client.Timers;
-import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.leader.ElectionRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,15 +22,12 @@ final class LeadershipLifecycle extends ReadyLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipLifecycle.class);
 
     private final ElectionRegistry registry;
-    private final DueRunWatcher dueRuns;
     private final Timers timers;
     private final SynodProperties settings;
 
-    LeadershipLifecycle(
-            ElectionRegistry registry, DueRunWatcher dueRuns, Timers timers, SynodProperties settings) {
+    LeadershipLifecycle(ElectionRegistry registry, Timers timers, SynodProperties settings) {
         super(PHASE);
         this.registry = registry;
-        this.dueRuns = dueRuns;
         this.timers = timers;
         this.settings = settings;
     }
@@ -44,12 +40,10 @@ final class LeadershipLifecycle extends ReadyLifecycle {
     @Override
     protected void join() {
         registry.begin();
-        dueRuns.start();
     }
 
     @Override
     protected void leave() {
-        dueRuns.stop();
         var late = registry.end(settings.drainTimeout());
         if (!late.isEmpty()) {
             LOG.warn("calls of the leader of {} are still running after {}; the lead is handed over when they end",

@@ -36,7 +36,9 @@ final class NamesLifecycle extends PhasedLifecycle {
                         advice.elections().all().stream().map(ElectionParticipation::name),
                         others.stream().flatMap(other -> other.elections().stream()))
                 .toList();
-        Stream.concat(jobs.stream().map(names.naming()::job), elections.stream().map(names.naming()::election))
+        Stream.concat(
+                        advice.runner().names().stream().map(names.naming()::job),
+                        elections.stream().map(names.naming()::election))
                 .forEach(NamesLifecycle::requireName);
         names.expect(jobs, elections);
         names.leaveToElections(advice.leaderJobNames());

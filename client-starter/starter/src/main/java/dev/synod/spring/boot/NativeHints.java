@@ -2,8 +2,10 @@ package dev.synod.spring.boot;
 
 import dev.synod.spring.DeadLetter;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -44,11 +46,27 @@ final class NativeHints implements RuntimeHintsRegistrar {
                 hints.proxies().registerJdkProxy(type);
             }
         });
+        registerScheduling(hints, loader);
         for (var owner : List.of(
                 "org.springframework.kafka.config.AbstractKafkaListenerContainerFactory",
                 "org.springframework.kafka.listener.AbstractMessageListenerContainer")) {
             hints.reflection().registerTypeIfPresent(
                     loader, owner, type -> type.withField("recordInterceptor").withField("batchInterceptor"));
         }
+    }
+
+    /** The runner reads fields of Spring's schedulers and tasks, and makes a proxy for each job in code. */
+    private static void registerScheduling(RuntimeHints hints, @Nullable ClassLoader loader) {
+        Map.of(
+                        "concurrent.ThreadPoolTaskScheduler", List.of("taskDecorator", "errorHandler"),
+                        "concurrent.ConcurrentTaskScheduler", List.of("errorHandler", "scheduledExecutor"),
+                        "concurrent.ConcurrentTaskExecutor", List.of("taskDecorator"),
+                        "concurrent.ExecutorConfigurationSupport",
+                                List.of("waitForTasksToCompleteOnShutdown", "awaitTerminationMillis"),
+                        "config.Task$OutcomeTrackingRunnable", List.of("runnable"),
+                        "annotation.ScheduledAnnotationReactiveSupport$SubscribingRunnable", List.of("contextSupplier"))
+                .forEach((owner, fields) -> hints.reflection().registerTypeIfPresent(
+                        loader, "org.springframework.scheduling." + owner, type -> fields.forEach(type::withField)));
+        hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(Runnable.class));
     }
 }

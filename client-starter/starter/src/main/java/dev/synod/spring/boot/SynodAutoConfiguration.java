@@ -4,7 +4,6 @@ import dev.synod.client.Elections;
 import dev.synod.client.Events;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
-import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.Jobs;
@@ -16,10 +15,10 @@ import dev.synod.spring.aop.ReactiveTransactionAdvisors;
 import dev.synod.spring.aop.RefreshAdvisor;
 import dev.synod.spring.check.AnnotationValidator;
 import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.job.DueRunWatcher;
 import dev.synod.spring.job.JobRunner;
 import dev.synod.spring.jpa.EntityManagers;
 import dev.synod.spring.json.ApplicationJson;
+import dev.synod.spring.schedule.SpringScheduling;
 import dev.synod.spring.transaction.CommitGuard;
 import dev.synod.spring.transaction.EarlierReads;
 import java.time.Clock;
@@ -64,7 +63,7 @@ public final class SynodAutoConfiguration {
     /** If Synod is enabled. */
     @Configuration(proxyBeanMethods = false)
     @Conditional(OnSynodEnabled.class)
-    @EnableConfigurationProperties(SynodProperties.class)
+    @EnableConfigurationProperties({SynodProperties.class, SynodSchedulingProperties.class})
     @Import(SynodClientConfiguration.class)
     static class Present {
 
@@ -77,7 +76,6 @@ public final class SynodAutoConfiguration {
                     beans.getBeanProvider(Runs.class)::getObject,
                     beans.getBeanProvider(Events.class)::getObject,
                     SingletonSupplier.of(() -> outbox(beans)),
-                    beans.getBeanProvider(SynodClient.class)::getObject,
                     SingletonSupplier.of(beans.getBeanProvider(SynodSession.class)::getObject),
                     SingletonSupplier.of(beans.getBeanProvider(Timers.class)::getObject),
                     clock(beans),
@@ -209,14 +207,24 @@ public final class SynodAutoConfiguration {
         }
 
         @Bean
-        LeadershipLifecycle synodLeadershipLifecycle(
-                SynodAdvisors advice, DueRunWatcher dueRuns, Timers timers, SynodProperties settings) {
-            return new LeadershipLifecycle(advice.elections(), dueRuns, timers, settings);
+        LeadershipLifecycle synodLeadershipLifecycle(SynodAdvisors advice, Timers timers, SynodProperties settings) {
+            return new LeadershipLifecycle(advice.elections(), timers, settings);
         }
 
         @Bean
-        DueRunWatcher synodTakeOvers(SynodAdvisors advice, ClientExecutors threads) {
-            return new DueRunWatcher(advice.jobs(), threads.executor());
+        SpringScheduling synodScheduling(SynodAdvisors advice, BeanFactory beans) {
+            return new SpringScheduling(advice.runner(), beans);
+        }
+
+        @Bean
+        RunnerLifecycle synodRunnerLifecycle(
+                SynodAdvisors advice, SpringScheduling spring, SynodSchedulingProperties settings) {
+            return new RunnerLifecycle(advice.runner(), spring, settings);
+        }
+
+        @Bean
+        RunnerShutdown synodRunnerShutdown(SynodAdvisors advice, ConfigurableApplicationContext context) {
+            return new RunnerShutdown(advice.runner(), context);
         }
 
         /** The clock bean, or else the system clock. The bean is looked up when the clock is first read. */

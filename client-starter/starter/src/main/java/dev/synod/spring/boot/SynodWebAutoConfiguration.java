@@ -4,7 +4,7 @@ import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.SynodException;
 import dev.synod.spring.NotLeaderException;
-import dev.synod.spring.aop.Caller;
+import dev.synod.spring.aop.CallOrigin;
 import dev.synod.spring.fence.StaleFencingTokenException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -62,7 +62,7 @@ public final class SynodWebAutoConfiguration {
         @Order(Ordered.HIGHEST_PRECEDENCE)
         WebFilter synodRequestMarker() {
             return (exchange, chain) ->
-                    chain.filter(exchange).contextWrite(context -> context.put(Caller.REQUEST_OR_MESSAGE, true));
+                    chain.filter(exchange).contextWrite(context -> context.put(CallOrigin.REQUEST_OR_MESSAGE, true));
         }
     }
 

@@ -9,8 +9,8 @@ import dev.synod.spring.aop.FencingAdvice;
 import dev.synod.spring.aop.FrameworkCalls;
 import dev.synod.spring.aop.GuardInterceptor;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.job.LeaderJobs;
 import dev.synod.spring.partition.PartitionedGuardFactory;
+import dev.synod.spring.schedule.ScheduleReader;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -74,8 +74,8 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
         if (!(bean instanceof AopInfrastructureBean) && !annotated(AopProxyUtils.ultimateTargetClass(bean)).isEmpty()) {
             names.add(name);
             var target = AopProxyUtils.ultimateTargetClass(bean);
-            if (!jobs(target).isEmpty() || annotated(target).keySet().stream().anyMatch(LeaderJobs::isJob)) {
-                advice.jobs().named(bean, name);
+            if (annotated(target).keySet().stream().anyMatch(ScheduleReader::isScheduled)) {
+                advice.runner().named(bean, name);
             }
             if (isStarted) {
                 look(bean);
@@ -186,11 +186,8 @@ public final class AnnotationValidator implements BeanPostProcessor, SmartInitia
             if (annotations.contains(OncePerCluster.class)) {
                 requireNotRetried(method, bean, target);
                 FrameworkCalls.requireNoScheduledRequest(method);
-                advice.jobs().calledOn(method, bean, target);
             }
-            if (LeaderJobs.isJob(method)) {
-                advice.leaderJobs().calledOn(method, bean, target);
-            }
+            advice.calledOn(method, bean, target, annotations);
         });
     }
 

@@ -3,6 +3,7 @@ package dev.synod.spring.job;
 import dev.synod.api.DurationText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Which firings without a run are made up: {@link dev.synod.spring.OncePerCluster#catchUp}. */
@@ -16,19 +17,17 @@ sealed interface CatchUp {
         return false;
     }
 
-    record None() implements CatchUp {
+    /** The rules that have a word. */
+    enum Named implements CatchUp {
+        NONE,
+        /** The newest firing, if it had no instance and is at most an hour late. */
+        RECENT,
+        /** The newest firing. */
+        LAST;
 
         @Override
         public Optional<String> parameter() {
-            return Optional.empty();
-        }
-    }
-
-    record Last() implements CatchUp {
-
-        @Override
-        public Optional<String> parameter() {
-            return Optional.of("last");
+            return this == NONE ? Optional.empty() : Optional.of(name().toLowerCase(Locale.ROOT));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.synod.spring.job;
 
 import dev.synod.api.Run;
 import dev.synod.client.Runs.Basis;
+import dev.synod.spring.JobDefinition;
 import dev.synod.spring.Jobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,21 +18,32 @@ public final class JobRunner implements Jobs {
     public JobRunner(OncePerClusterGuardFactory jobs, Duration onceWait) {
         this.jobs = jobs;
         var context = jobs.context();
-        tasks = new OnceTasks(context.runs(), context.timers(), context.running(), onceWait);
+        tasks = new OnceTasks(context::runs, context::timers, context.running(), onceWait);
+    }
+
+    @Override
+    public void schedule(JobDefinition job, Runnable work) {
+        jobs.schedule(job, work);
+    }
+
+    @Override
+    public boolean cancel(String job) {
+        return jobs.cancel(job);
     }
 
     @Override
     public void runNow(String job) {
-        named(job).runNow(jobs.context().clock().instant(), new Basis.Due());
+        named(job).runNow();
     }
 
     @Override
     public void runAgain(String job, Instant firing) {
         var guard = named(job);
         var stored = stored(job, firing);
-        if (stored.isEmpty() && !guard.firings().has(firing)) {
+        var other = guard.definition().schedule().filter(schedule -> !schedule.times().has(firing));
+        if (stored.isEmpty() && other.isPresent()) {
             throw new IllegalArgumentException(job + " has no run for " + firing + ", and that is no firing of its"
-                    + " schedule, " + guard.firings().text() + ". For one of an earlier schedule, call forceAgain");
+                    + " schedule, " + other.get().text() + ". For one of an earlier schedule, call forceAgain");
         }
         if (stored.filter(run -> run.state() == Run.State.succeeded).isPresent()) {
             throw new IllegalStateException("the run of " + job + " for " + firing + " has succeeded. To do its"
@@ -48,8 +60,8 @@ public final class JobRunner implements Jobs {
     }
 
     private Optional<Run> stored(String job, Instant firing) {
-        var stored = jobs.context().runs().get().find(job, firing);
-        var now = jobs.context().clock().instant();
+        var stored = jobs.context().runs().find(job, firing);
+        var now = jobs.context().now();
         if (stored.isEmpty() && firing.isAfter(now)) {
             throw new IllegalArgumentException(
                     "the firing " + firing + " of " + job + " is in the future: it is " + now);
@@ -57,7 +69,7 @@ public final class JobRunner implements Jobs {
         return stored;
     }
 
-    private ScheduledRunGuard named(String job) {
+    private Job named(String job) {
         return jobs.job(job)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "this application has no job " + job + ". Its jobs are " + jobs.names()));

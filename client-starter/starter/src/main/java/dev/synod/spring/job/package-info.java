@@ -1,10 +1,10 @@
 /**
  * Runs each firing of a schedule once: {@code @OncePerCluster}, and the cron methods of a leader.
  *
- * <p>Door: {@link OncePerClusterGuardFactory}, {@link JobRunner}. Imports: {@code spring.aop}, {@code spring.leader},
- * {@code client}.
+ * <p>Door: {@link OncePerClusterGuardFactory}, {@link LeaderJobs}, {@link JobRunner}. Imports: {@code spring.aop},
+ * {@code spring.schedule}, {@code spring.leader}, {@code client}.
  *
- * <p>Read first: {@link ScheduledRunGuard}, {@link Schedule}.
+ * <p>Read first: {@link Job}, {@link WaitingFirings}.
  */
 @NullMarked
 package dev.synod.spring.job;

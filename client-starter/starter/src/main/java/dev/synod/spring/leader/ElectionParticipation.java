@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Calls before the first answer wait for it: nobody knows yet who leads, so each process would skip them. The first
  * such call makes this process a candidate, if the application is not ready yet.
+ *
+ * <p>If the election has scheduled methods and this process schedules none of them, it stays out: as the leader, it
+ * would keep them from running anywhere. It is then a candidate only while the application calls a method itself.
  */
 public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
@@ -47,7 +50,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     private final Supplier<Elections> elections;
     private final RunningCalls running = new RunningCalls();
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
-    private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
 
     /** Null while no calls are allowed: before the application is ready, and after it began to shut down. */
@@ -63,6 +66,15 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     /** The last lead whose loss will reach {@link #watches}. */
     private final AtomicReference<@Nullable Lease> watched = new AtomicReference<>();
+
+    /** For each of the election's methods that the runner knows, whether this process schedules it. */
+    private final List<BooleanSupplier> scheduled = new CopyOnWriteArrayList<>();
+
+    private volatile boolean hasScheduledMethod;
+    private volatile boolean staysOut;
+
+    /** Whether the application is ready, and has not begun to shut down. */
+    private boolean isReady;
 
     private volatile boolean wasStarted;
     private final AtomicBoolean isTooEarly = new AtomicBoolean();
@@ -96,9 +108,56 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         return stands == null ? Optional.empty() : stands.leader();
     }
 
-    /** Calls the listener each time this process begins to lead. */
-    public void onGranted(Consumer<Leadership> listener) {
-        listeners.add(listener);
+    /** Notes that the election has a scheduled method, whose bean may not exist yet. */
+    public void expectSchedule() {
+        hasScheduledMethod = true;
+        adjust();
+    }
+
+    /** Adds a method of the runner. The quick action runs each time this process begins to lead. */
+    public void serve(BooleanSupplier isScheduled, Runnable onGranted) {
+        scheduled.add(isScheduled);
+        listeners.add(onGranted);
+    }
+
+    /** Whether this process is no candidate because it schedules none of the election's scheduled methods. */
+    public boolean staysOut() {
+        return staysOut;
+    }
+
+    /** Called when the application is ready. */
+    synchronized void join() {
+        boolean isFirst = !isReady;
+        isReady = true;
+        adjust();
+        if (isFirst && staysOut) {
+            LOG.info("this instance stays out of the election {}: it schedules none of its methods", election);
+        }
+    }
+
+    /** Enters or leaves the election. Call it when a method is scheduled, or no longer is. */
+    public synchronized void adjust() {
+        staysOut = hasScheduledMethod && scheduled.stream().noneMatch(BooleanSupplier::getAsBoolean);
+        if (isReady && !staysOut) {
+            begin();
+        }
+        leaveIfOut();
+    }
+
+    /** The next call makes this process a candidate again, and waits for the answer. */
+    private void leaveIfOut() {
+        if (staysOut) {
+            synchronized (this) {
+                var stands = open;
+                var answered = first;
+                if (staysOut && stands != null && answered != null && running.areOver()) {
+                    open = null;
+                    start(answered.timers(), answered.patience());
+                    stands.withdraw();
+                }
+            }
+            changed();
+        }
     }
 
     public boolean stands() {
@@ -130,7 +189,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
             entered.onGranted(lead -> {
                 lead.onLost(this::changed);
                 changed();
-                listeners.forEach(listener -> listener.accept(lead));
+                listeners.forEach(Runnable::run);
             });
             candidacy = entered;
         } else if (before == null) {
@@ -163,6 +222,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     @Override
     public synchronized void refuseCalls() {
+        isReady = false;
         var awaited = first;
         first = null;
         if (awaited != null) {
@@ -216,13 +276,20 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     /** Counts the call before it checks the lead, so that {@link #drain} waits for every allowed call. */
     @Override
     public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
-        running.begin();
+        if (staysOut) {
+            synchronized (this) { // or the end of another call could withdraw the lead that this one finds
+                running.begin();
+            }
+        } else {
+            running.begin();
+        }
         var lead = leadership();
         if (lead.isEmpty() && waits()) {
             lead = afterTheFirstAnswer();
         }
         if (lead.isEmpty()) {
             running.refuse();
+            leaveIfOut();
             if (!wasStarted && !isTooEarly.getAndSet(true)) {
                 LOG.info("a method of the leader of {} was called before the application had started: it was skipped",
                         election);
@@ -256,6 +323,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         } else {
             running.end();
         }
+        leaveIfOut();
     }
 
     @Override
@@ -288,11 +356,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
         }
     }
 
-    /** True until the first answer after a start. */
+    /** True until the first answer after a start. A call in a process that stays out waits for its withdrawal too. */
     @Override
     public boolean waits() {
         var awaited = first;
-        return awaited != null && !awaited.said().isDone();
+        return awaited != null && (staysOut || !awaited.said().isDone());
     }
 
     private record Watch(Lease lease, Runnable action, AtomicBoolean rung) {

@@ -34,7 +34,7 @@ public final class ElectionRegistry {
             return created;
         });
         if (begun) {
-            status.begin();
+            status.join();
         }
         return status;
     }
@@ -51,7 +51,7 @@ public final class ElectionRegistry {
     /** Enters all elections: the application is ready. */
     public synchronized void begin() {
         begun = true;
-        byElection.values().forEach(ElectionParticipation::begin);
+        byElection.values().forEach(ElectionParticipation::join);
     }
 
     /**

@@ -4,8 +4,7 @@ import dev.synod.client.Leadership;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.InvocationRules;
-import dev.synod.spring.aop.LeaseSource;
-import dev.synod.spring.aop.MethodGuard;
+import dev.synod.spring.aop.LeaseInvocation;
 import dev.synod.spring.aop.MethodGuardFactory;
 import java.lang.reflect.Method;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -22,16 +21,11 @@ public final class LeaderOnlyGuardFactory implements MethodGuardFactory {
     }
 
     @Override
-    public MethodGuard of(Method method, Class<?> target) {
-        return of(method, target, election(method));
-    }
-
-    /** The guard of a method that gets its lead through another source. */
-    public MethodGuard of(Method method, Class<?> target, LeaseSource source) {
+    public LeaseInvocation of(Method method, Class<?> target) {
         var annotation = annotation(method);
         return new InvocationRules(
                         annotation.otherwise(), annotation.fallback(), annotation.whenLost(), Leadership.class)
-                .guard(method, target, source);
+                .guard(method, target, election(method));
     }
 
     public ElectionParticipation election(Method method) {

@@ -76,7 +76,7 @@ public final class LedLifecycle {
         next.cancel();
         var call = start;
         var before = runsUnder;
-        var lead = election.leadership().filter(any -> call != null);
+        var lead = election.leadership().filter(any -> call != null && !election.staysOut());
         if (before != null && lead.filter(now -> now.fencingToken() == before.fencingToken()).isEmpty()) {
             return end(before).thenRun(this::changed);
         }

@@ -1,10 +1,16 @@
 package dev.synod.spring.observability;
 
-import dev.synod.api.DueRuns;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Runs;
+import dev.synod.client.Runs.Claim;
+import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
+import dev.synod.client.Runs.ClaimedRun;
+import dev.synod.client.Runs.HungCall;
+import dev.synod.client.Runs.News;
+import dev.synod.client.Runs.Watch;
 import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,11 +20,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Observes runs from their claim to their end. */
 record ObservedRuns(Runs runs, Observations observations) implements Runs {
-
-    @Override
-    public DueRuns due(JobOptions job, long position, Duration wait) {
-        return runs.due(job, position, wait);
-    }
 
     @Override
     public Optional<Run> find(String job, Instant firing) {

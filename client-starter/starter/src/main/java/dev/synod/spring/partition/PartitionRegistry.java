@@ -9,10 +9,12 @@ import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.BeanMethods;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.schedule.ScheduleReader;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -28,6 +30,8 @@ public final class PartitionRegistry {
 
     private final AnnotationTexts texts;
     private final Map<String, GroupParticipation> byName = new ConcurrentSkipListMap<>();
+
+    private final Map<GroupParticipation, Attendance> attendances = new ConcurrentHashMap<>();
 
     /** Brings a group that is found late to where the others are. */
     private volatile Consumer<GroupParticipation> catchUp = group -> {};
@@ -59,8 +63,15 @@ public final class PartitionRegistry {
         var name = texts.constantName(annotation.name(), method);
         var group = byName.computeIfAbsent(name, first -> new GroupParticipation(name, method));
         KeySource.of(annotation, method, texts).ifPresent(source -> group.keysFrom(source, method));
+        if (ScheduleReader.isScheduled(method)) {
+            attendance(group).expectSchedule();
+        }
         catchUp.accept(group);
         return group;
+    }
+
+    Attendance attendance(GroupParticipation group) {
+        return attendances.computeIfAbsent(group, Attendance::new);
     }
 
     /** Finds the beans that hear of keys, and creates those that are lazy. */
@@ -105,12 +116,12 @@ public final class PartitionRegistry {
      * @throws MisusedAnnotationException if a group has no keys, or no valid name
      */
     public void start(Ports ports) {
-        forAll(group -> group.start(ports));
+        forAll(group -> attendance(group).start(ports));
     }
 
     /** Joins all groups: the application is ready. */
     public void join() {
-        forAll(catchUp.andThen(GroupParticipation::join));
+        forAll(catchUp.andThen(group -> attendance(group).join()));
     }
 
     private void forAll(Consumer<GroupParticipation> step) {
@@ -121,7 +132,7 @@ public final class PartitionRegistry {
     /** Lets no more calls begin, and hands each key on when its work has ended. Does not wait. */
     public void leave() {
         catchUp = group -> {};
-        byName.values().forEach(GroupParticipation::leave);
+        byName.values().forEach(group -> attendance(group).leave());
     }
 
     /** The groups that were left, but whose work still runs. */

@@ -1,7 +1,5 @@
 package dev.synod.spring.partition;
 
-import dev.synod.client.Lease;
-import dev.synod.client.LeaseLostException;
 import dev.synod.client.Partition;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.Fenced;
@@ -11,32 +9,29 @@ import dev.synod.spring.Otherwise;
 import dev.synod.spring.Partitioned;
 import dev.synod.spring.WhenLost;
 import dev.synod.spring.aop.InvocationRules;
-import dev.synod.spring.aop.LeaseInvocation;
-import dev.synod.spring.aop.LeaseSource;
+import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MethodGuard;
 import dev.synod.spring.aop.MethodGuardFactory;
 import dev.synod.spring.aop.MisusedAnnotationException;
-import dev.synod.spring.aop.WorkResult;
+import dev.synod.spring.schedule.Runner;
+import dev.synod.spring.schedule.ScheduleReader;
+import dev.synod.spring.schedule.ScheduledWork;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Creates the guards of methods with {@link Partitioned}, which turn one call into one for each owned key. */
 public final class PartitionedGuardFactory implements MethodGuardFactory {
 
-    /** So many keys and causes one failure shows. */
-    private static final int MOST_SHOWN = 10;
-
     private final PartitionRegistry registry;
+    private final Runner runner;
 
-    public PartitionedGuardFactory(PartitionRegistry registry) {
+    public PartitionedGuardFactory(PartitionRegistry registry, Runner runner) {
         this.registry = registry;
+        this.runner = runner;
     }
 
     /**
@@ -78,74 +73,54 @@ public final class PartitionedGuardFactory implements MethodGuardFactory {
 
     @Override
     public MethodGuard of(Method method, Class<?> target) {
-        var annotation = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, Partitioned.class));
+        var annotation = annotation(method);
         if (annotation.whenLost() == WhenLost.CANCEL) {
             throw new MisusedAnnotationException(
                     method,
                     "has whenLost = CANCEL, but returns nothing that can be cancelled",
                     "Set whenLost = INTERRUPT.");
         }
+        boolean isScheduled = ScheduleReader.isScheduled(method);
+        if (annotation.concurrency() < 1 || (annotation.concurrency() > 1 && !isScheduled)) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has concurrency = " + annotation.concurrency(),
+                    "Set it to 1 or more. Above 1, add @Scheduled: a plain call works in its caller's thread.");
+        }
         var group = registry.of(annotation, method);
+        if (isScheduled) {
+            runner.expect();
+        }
         var rules = new InvocationRules(Otherwise.SKIP, "", annotation.whenLost(), Partition.class)
-                .guard(method, target, new OneKey(group, Optional.empty()));
+                .guard(method, target, new KeyRounds.OneKey(group, Optional.empty()));
         return invocation -> {
-            callForEachKey(group, rules, invocation);
+            rounds(method, invocation.getThis(), target).call(invocation, rules);
             return null;
         };
     }
 
-    private static void callForEachKey(GroupParticipation group, LeaseInvocation rules, MethodInvocation invocation)
-            throws Throwable {
-        var keys = new ArrayList<String>();
-        var causes = new ArrayList<Exception>();
-        int failed = 0;
-        for (var partition : group.owned()) {
-            try {
-                rules.from(new OneKey(group, Optional.of(partition)))
-                        .call(((ProxyMethodInvocation) invocation).invocableClone());
-            } catch (Exception e) {
-                if (++failed <= MOST_SHOWN) {
-                    keys.add(partition.key());
-                    causes.add(e);
-                }
-            }
-        }
-        if (failed > 0) {
-            var failure = new IllegalStateException(
-                    MisusedAnnotationException.named(rules.method()) + " failed for " + String.join(", ", keys)
-                            + (failed > MOST_SHOWN ? " and " + (failed - MOST_SHOWN) + " more keys" : ""),
-                    causes.get(0));
-            causes.subList(1, causes.size()).forEach(failure::addSuppressed);
-            throw failure;
-        }
+    /** The work of a bean's method. */
+    public ScheduledWork work(Method method, @Nullable Object bean, Class<?> target) {
+        return rounds(method, bean, target);
     }
 
-    /** Lets a call run if its key is still here. */
-    private record OneKey(GroupParticipation group, Optional<Partition> partition) implements LeaseSource {
+    private KeyRounds rounds(Method method, @Nullable Object bean, Class<?> target) {
+        return runner.work(bean, method, KeyRounds.class, () -> {
+            var annotation = annotation(method);
+            var texts = runner.texts();
+            var group = texts.constantName(annotation.name(), method);
+            var declared = new ScheduledWork.Declaration(
+                    KeyNames.of(group + "." + runner.nameOf(method, bean, target)),
+                    method,
+                    target,
+                    new ScheduleReader(texts).cron(method),
+                    texts.timeout(annotation.timeout(), MisusedAnnotationException.named(method)));
+            var attendance = registry.attendance(registry.of(annotation, method));
+            return new KeyRounds(declared, attendance, annotation.concurrency(), runner);
+        });
+    }
 
-        @Override
-        public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
-            return partition.filter(Partition::beginCall);
-        }
-
-        @Override
-        public void leave(Lease lease, WorkResult result) {
-            partition.ifPresent(Partition::endCall);
-        }
-
-        @Override
-        public RuntimeException refusal(@Nullable Object[] arguments) {
-            return new LeaseLostException(partition.orElseThrow().name(), partition.orElseThrow().fencingToken());
-        }
-
-        @Override
-        public Runnable onLost(Lease lease, Runnable action) {
-            return group.onLost(lease, action);
-        }
-
-        @Override
-        public boolean waits() {
-            return false;
-        }
+    private static Partitioned annotation(Method method) {
+        return Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, Partitioned.class));
     }
 }

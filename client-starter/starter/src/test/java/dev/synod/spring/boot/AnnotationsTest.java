@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import static dev.synod.spring.boot.IdleScheduling.plainCall;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -313,8 +314,8 @@ class AnnotationsTest {
     @Test
     void aFiringRunsOnceAndItsOutcomeIsRecorded() {
         with((reports, advice) -> {
-            reports.nightly();
-            reports.nightly();
+            plainCall(reports::nightly);
+            plainCall(reports::nightly);
             assertThat(probe.calls).containsExactly("nightly under nightly");
             assertThat(cluster.story).containsExactly("claimed nightly", "succeeded nightly");
         });

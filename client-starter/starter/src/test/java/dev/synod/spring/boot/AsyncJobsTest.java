@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import static dev.synod.spring.boot.IdleScheduling.plainCall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +50,7 @@ class AsyncJobsTest {
                     .isInstanceOf(RejectedExecutionException.class);
             pool.isFull = false;
 
-            context.getBean(Hourly.class).run();
+            plainCall(context.getBean(Hourly.class)::run);
             pool.runAll();
 
             assertThat(cluster.runs).containsOnlyKeys(FIRING);
@@ -58,19 +59,30 @@ class AsyncJobsTest {
 
     @Test
     void aRunThatIsSkippedWithoutTheLeadDoesNotReplaceTheNextFiring() {
-        application.withBean(Led.class).run(context -> {
+        application.withUserConfiguration(IdleScheduling.class).withBean(Led.class).run(context -> {
             context.getBean(Jobs.class).runNow("led");
             pool.runAll();
             assertThat(cluster.runs).isEmpty();
             cluster.candidacyIn("reports").grant();
 
-            context.getBean(Led.class).run();
+            plainCall(context.getBean(Led.class)::run);
             pool.runAll();
             assertThat(cluster.runs).containsOnlyKeys(FIRING);
 
             context.getBean(Jobs.class).runNow("led");
             pool.runAll();
             assertThat(cluster.runs).containsOnlyKeys(FIRING, NOW);
+        });
+    }
+
+    @Test
+    void eachCallOfATestRunsTheJob() {
+        application.withBean(Hourly.class).run(context -> {
+            context.getBean(Hourly.class).run();
+            context.getBean(Hourly.class).run();
+            pool.runAll();
+
+            assertThat(cluster.runs).containsOnlyKeys(NOW, NOW.plusMillis(1));
         });
     }
 
@@ -104,7 +116,7 @@ class AsyncJobsTest {
 
         void runAll() {
             for (var task = tasks.poll(); task != null; task = tasks.poll()) {
-                task.run();
+                plainCall(task);
             }
         }
     }

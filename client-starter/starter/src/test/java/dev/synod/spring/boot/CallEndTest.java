@@ -9,6 +9,7 @@ import dev.synod.api.clock.LamportClock;
 import dev.synod.api.clock.VectorClock;
 import dev.synod.api.event.Event;
 import dev.synod.client.Events;
+import dev.synod.client.Events.Publication;
 import dev.synod.spring.CausalEvent;
 import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
@@ -236,6 +237,7 @@ class CallEndTest {
     private void with(Trial trial) {
         application(cluster, published).run(context -> {
             var advice = context.getBean(SynodAdvisors.class);
+            advice.elections().of("import").serve(() -> true, () -> {}); // as if Spring had scheduled the methods
             advice.elections().begin();
             cluster.candidacyIn("import").grant();
             trial.run(context.getBean(Importer.class), advice);

@@ -1,14 +1,21 @@
 package dev.synod.spring.boot;
 
-import dev.synod.api.DueRuns;
 import dev.synod.api.Run;
 import dev.synod.client.Elections;
+import dev.synod.client.Elections.Candidacy;
 import dev.synod.client.HeldLock;
 import dev.synod.client.Leadership;
 import dev.synod.client.Lease;
 import dev.synod.client.LockOptions;
 import dev.synod.client.Locks;
 import dev.synod.client.Runs;
+import dev.synod.client.Runs.Claim;
+import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
+import dev.synod.client.Runs.ClaimedRun;
+import dev.synod.client.Runs.HungCall;
+import dev.synod.client.Runs.News;
+import dev.synod.client.Runs.Watch;
 import dev.synod.client.SynodException;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,12 +86,6 @@ final class FakeCluster implements Locks, Elections, Runs {
     public Candidacy stand(String election) {
         story.add("stands in " + election);
         return candidacies.computeIfAbsent(election, FakeCandidacy::new);
-    }
-
-    @Override
-    public DueRuns due(JobOptions job, long position, Duration wait) {
-        due(List.of(), wait);
-        return new DueRuns(List.of(), position);
     }
 
     /** Nothing is ever due. */

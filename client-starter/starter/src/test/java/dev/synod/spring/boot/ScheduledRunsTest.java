@@ -1,5 +1,6 @@
 package dev.synod.spring.boot;
 
+import static dev.synod.spring.boot.IdleScheduling.plainCall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -104,16 +105,16 @@ class ScheduledRunsTest {
         with((work, jobs) -> {
             cluster.working.addAll(List.of("plain", "overlapping"));
 
-            work.plain();
+            plainCall(work::plain);
             assertThatThrownBy(() -> jobs.runNow("plain"))
                     .isInstanceOf(LockUnavailableException.class)
                     .hasMessageContaining("another run of it is at work");
-            work.overlapping();
+            plainCall(work::overlapping);
             assertThat(calls).containsExactly("overlapping under overlapping");
 
             cluster.working.clear();
             now = now.plusSeconds(3_600);
-            work.plain();
+            plainCall(work::plain);
             assertThat(calls).contains("plain under plain");
         });
     }
@@ -123,7 +124,7 @@ class ScheduledRunsTest {
         with((work, jobs) -> {
             cluster.obstacle = Optional.of(paused("the printer is on fire"));
             for (int firing = 0; firing < 3; firing++) {
-                work.plain();
+                plainCall(work::plain);
                 now = now.plusSeconds(3_600);
             }
             assertThat(output.toString().split("the printer is on fire", -1)).hasSize(2);
@@ -132,11 +133,11 @@ class ScheduledRunsTest {
                     .hasMessageContaining("on fire");
 
             cluster.obstacle = Optional.empty();
-            work.plain();
+            plainCall(work::plain);
             assertThat(calls).hasSize(1);
             cluster.obstacle = Optional.of(paused("the printer is on fire"));
             now = now.plusSeconds(3_600);
-            work.plain();
+            plainCall(work::plain);
             assertThat(output.toString().split("the printer is on fire", -1)).hasSize(3);
         });
     }
@@ -146,7 +147,7 @@ class ScheduledRunsTest {
         with((work, jobs) -> {
             cluster.obstacle = Optional.of(new SynodException.Unavailable("nobody answers"));
             for (int firing = 0; firing < 3; firing++) {
-                work.plain();
+                plainCall(work::plain);
                 now = now.plusSeconds(3_600);
             }
             assertThat(output.toString().split("nobody answers", -1)).hasSize(2);
@@ -159,10 +160,10 @@ class ScheduledRunsTest {
     void aCallByHandThatDoesNothingSaysHowToRunTheJob(CapturedOutput output) {
         with((work, jobs) -> {
             now = now.plusSeconds(1_200);
-            work.plain();
+            plainCall(work::plain);
             assertThat(output).doesNotContain("did nothing");
-            work.plain();
-            work.plain();
+            plainCall(work::plain);
+            plainCall(work::plain);
             assertThat(calls).hasSize(1);
             assertThat(output.toString().split("did nothing", -1)).hasSize(2);
             assertThat(output).contains("call runNow(\"plain\") of the bean Jobs");
@@ -176,13 +177,28 @@ class ScheduledRunsTest {
     }
 
     @Test
+    void eachCallOfATestRunsTheJobOrSaysWhyNot() {
+        with((work, jobs) -> {
+            work.plain();
+            work.plain();
+            assertThat(calls).hasSize(2);
+
+            now = now.plusSeconds(1);
+            cluster.tryAcquire("books", Duration.ZERO);
+            assertThatThrownBy(work::books).hasMessageContaining("the lock books was not free");
+            cluster.working.add("plain");
+            assertThatThrownBy(work::plain).hasMessageContaining("another run of it is at work");
+        });
+    }
+
+    @Test
     void aFiringThatAnotherProcessHadIsAskedForOnce() {
         with((work, jobs) -> {
             cluster.claim("plain", now, 1);
             cluster.obstacle = Optional.empty();
-            work.plain();
+            plainCall(work::plain);
             cluster.obstacle = Optional.of(new SynodException.Unavailable("it was asked again"));
-            work.plain();
+            plainCall(work::plain);
             assertThat(cluster.story).containsExactly("claimed plain");
         });
     }

@@ -4,16 +4,21 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.DueRun;
-import dev.synod.api.DueRuns;
 import dev.synod.api.Problem;
 import dev.synod.api.ProblemType;
 import dev.synod.api.Run;
 import dev.synod.client.Runs;
+import dev.synod.client.Runs.Claim;
+import dev.synod.client.Runs.ClaimOptions;
+import dev.synod.client.Runs.ClaimTerms;
+import dev.synod.client.Runs.HungCall;
+import dev.synod.client.Runs.News;
+import dev.synod.client.Runs.Watch;
 import dev.synod.client.SynodException;
 import dev.synod.client.Timers;
 import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.advisor.SynodAdvisors;
 import dev.synod.spring.aop.CurrentLease;
-import dev.synod.spring.job.DueRunWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -28,10 +33,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** Is a run that its process left behind run by another, and only where it is one of its jobs, and recent? */
 class TakeOversTest {
+
+    private static final Duration AGAIN = Duration.ofMillis(500);
 
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
@@ -118,11 +126,11 @@ class TakeOversTest {
             AnnotationsTest.await(() -> cluster.story.contains("refused nightly"));
             cluster.obstacle = Optional.empty();
 
-            told.endWait();
+            AnnotationsTest.await(() -> timers.tasks.containsKey(AGAIN));
+            requireNonNull(timers.tasks.get(AGAIN)).run();
 
             AnnotationsTest.await(() -> cluster.story.contains("succeeded nightly"));
             assertThat(cluster.story).containsExactly("refused nightly", "claimed nightly", "succeeded nightly");
-            assertThat(told.waits).contains(Duration.ofSeconds(1));
         });
     }
 
@@ -149,8 +157,9 @@ class TakeOversTest {
                 .withBean(Runs.class, () -> told, bean -> bean.setPrimary(true))
                 .withBean(Jobs.class, () -> new Jobs(calls, workEnds))
                 .withPropertyValues(SynodAutoConfigurationTest.NOBODY)
+                .withPropertyValues("synod.client.scheduling.concurrency=40")
                 .run(context -> {
-                    context.getBean(DueRunWatcher.class).start();
+                    context.getBean(SynodAdvisors.class).runner().watch();
                     test.run();
                 });
     }
@@ -173,6 +182,7 @@ class TakeOversTest {
         }
     }
 
+    @EnableScheduling
     static class Jobs {
 
         private final List<String> calls;
@@ -183,7 +193,7 @@ class TakeOversTest {
             this.workEnds = workEnds;
         }
 
-        @OncePerCluster("nightly")
+        @OncePerCluster(value = "nightly", overlap = true)
         @Scheduled(cron = "0 0 2 * * *")
         public void nightly() {
             calls.add(CurrentLease.current().orElseThrow().name());
@@ -199,9 +209,7 @@ class TakeOversTest {
     private final class Told implements Runs {
 
         private final List<Run> runs = new ArrayList<>();
-        private final List<Duration> waits = new CopyOnWriteArrayList<>();
-        private long position;
-        private int endedWaits;
+        private long position = 1;
         private volatile boolean isForbidden;
 
         synchronized void abandoned(String job, Instant firing) {
@@ -216,23 +224,9 @@ class TakeOversTest {
             notifyAll();
         }
 
-        /** Ends the wait for {@code nightly} that follows an attempt. */
-        void endWait() {
-            AnnotationsTest.await(() -> waits.contains(Duration.ofSeconds(1)));
-            synchronized (this) {
-                endedWaits++;
-                notifyAll();
-            }
-        }
-
         @Override
         public Claim tryClaim(ClaimOptions claim, ClaimTerms terms) {
             return cluster.tryClaim(claim, terms);
-        }
-
-        @Override
-        public List<News> due(List<Watch> jobs, Duration wait) {
-            return cluster.due(jobs, wait);
         }
 
         @Override
@@ -246,22 +240,21 @@ class TakeOversTest {
         }
 
         @Override
-        public synchronized DueRuns due(JobOptions options, long after, Duration wait) {
-            var job = options.job();
-            if (isForbidden && job.equals("nightly")) {
+        public synchronized List<News> due(List<Watch> jobs, Duration wait) {
+            if (isForbidden) {
                 var type = ProblemType.FORBIDDEN;
                 throw new SynodException.Refused(type, Problem.of(type, "as the test says", Map.of()));
             }
-            waits.add(wait);
-            int endedBefore = endedWaits;
             try {
-                while (endedWaits == endedBefore && (position <= after || of(job).isEmpty())) {
+                while (jobs.stream().allMatch(watch -> watch.position() == position)) {
                     wait();
                 }
             } catch (InterruptedException e) {
                 throw new SynodException.Unavailable("interrupted", e);
             }
-            return new DueRuns(of(job), position);
+            return jobs.stream()
+                    .map(watch -> new News(watch.job().job(), of(watch.job().job()), List.of(), position))
+                    .toList();
         }
 
         private List<DueRun> of(String job) {

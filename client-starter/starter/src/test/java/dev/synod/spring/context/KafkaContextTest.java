@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.synod.api.clock.CausalContext;
 import dev.synod.client.CausalContextHolder;
 import dev.synod.client.Events;
-import dev.synod.spring.aop.Caller;
+import dev.synod.spring.aop.CallOrigin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -176,7 +176,7 @@ class KafkaContextTest {
         requireNonNull(listeners.getListenerContainer("payouts")).start();
 
         assertKnew("batch of 2", MINE.merge(THEIRS));
-        assertThat(shop.callers).containsEntry("batch of 2", Caller.REQUEST_OR_MESSAGE);
+        assertThat(shop.callers).containsEntry("batch of 2", CallOrigin.REQUEST_OR_MESSAGE);
     }
 
     @Test
@@ -201,7 +201,7 @@ class KafkaContextTest {
 
         assertKnew("interceptor of the bean", MINE);
         assertKnew("parcel", MINE);
-        assertThat(shop.callers).containsEntry("parcel", Caller.REQUEST_OR_MESSAGE);
+        assertThat(shop.callers).containsEntry("parcel", CallOrigin.REQUEST_OR_MESSAGE);
     }
 
     /** An application with interceptors of its own. */
@@ -210,10 +210,10 @@ class KafkaContextTest {
     static class Shop {
 
         private final BlockingQueue<Map.Entry<String, CausalContext>> knew = new LinkedBlockingQueue<>();
-        private final Map<String, Caller> callers = new ConcurrentHashMap<>();
+        private final Map<String, CallOrigin> callers = new ConcurrentHashMap<>();
 
         private void tell(String where) {
-            callers.put(where, Caller.current());
+            callers.put(where, CallOrigin.current());
             knew.add(Map.entry(where, CausalContextHolder.current()));
         }
 

@@ -1,7 +1,8 @@
-package dev.synod.spring.job;
+package dev.synod.spring.schedule;
 
 import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.ReturnKind;
+import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
@@ -12,34 +13,36 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ReflectionUtils;
 
-/** A call of a job's method, without arguments, on its bean's proxy. */
-final class JobCall {
+/** A call of a method without arguments on its bean's proxy, so that the method's other annotations apply. */
+final class BeanCall {
 
     private final Method method;
     private final Object bean;
+    private final Class<?> target;
     private final CallEnd end;
+    private final boolean isAsync;
 
-    JobCall(Method method, Object bean) {
+    BeanCall(Method method, Object bean) {
         this.method = method;
         this.bean = bean;
-        end = CallEnd.of(method, bean.getClass());
+        target = AopProxyUtils.ultimateTargetClass(bean);
+        end = CallEnd.of(method, target);
+        isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(target, Async.class);
     }
 
     /** Whether the method returns before its work has begun. */
     boolean isAsync() {
-        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), Async.class);
-    }
-
-    /** Whether the run is claimed in the thread of the caller. */
-    boolean isInThisThread() {
-        return end.returned() != ReturnKind.PUBLISHER && !isAsync();
+        return isAsync;
     }
 
     /** Calls the method, and waits until its work is over if it returns a stage, a future or a publisher. */
-    void run() throws InvocationTargetException {
+    void run() {
         var call = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(call); // the class may be non-public, as with Spring's scheduler
         try {
@@ -48,9 +51,22 @@ final class JobCall {
             } else {
                 await(call.invoke(bean, new Object[method.getParameterCount()]));
             }
+        } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowRuntimeException(e.getTargetException());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot call " + method, e);
         }
+    }
+
+    /** As {@link #run}, with the observation that Spring gives each scheduled call. */
+    void observe(ObservationRegistry registry) {
+        var context = new ScheduledTaskObservationContext(bean, method);
+        ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
+                .observation(null, new DefaultScheduledTaskObservationConvention(), () -> context, registry)
+                .observe(() -> {
+                    run();
+                    context.setComplete(true);
+                });
     }
 
     private static void await(@Nullable Object result) throws InvocationTargetException {

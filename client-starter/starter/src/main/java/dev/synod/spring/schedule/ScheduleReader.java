@@ -1,56 +1,57 @@
-package dev.synod.spring.job;
+package dev.synod.spring.schedule;
 
 import dev.synod.spring.aop.AnnotationTexts;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
 
 /** Reads the schedule of a method from its {@link Scheduled} annotations, with the parsers that Spring uses. */
-record ScheduleReader(AnnotationTexts texts) {
+public record ScheduleReader(AnnotationTexts texts) {
 
-    /** @throws MisusedAnnotationException if an annotation has no firing times, or there is none */
-    Schedule firings(Method method) {
-        var annotations = annotations(method);
-        if (annotations.isEmpty()) {
+    public static boolean isScheduled(Method method) {
+        return !annotations(method).isEmpty();
+    }
+
+    /**
+     * The firings of a job; empty if its schedule is turned off.
+     *
+     * @throws MisusedAnnotationException if an annotation has no firing times, or there is none
+     */
+    public Optional<Schedule> firings(Method method) {
+        if (!isScheduled(method)) {
             throw new MisusedAnnotationException(
                     method, "is @OncePerCluster with no @Scheduled", "Add @Scheduled, with cron or fixedRate.");
         }
-        var rates = new ArrayList<Duration>();
-        for (var scheduled : annotations) {
-            if (texts.constant(scheduled.cron()).isEmpty()) {
-                rates.add(rate(scheduled, method));
-            }
-        }
-        var cron = cron(method);
-        if (rates.isEmpty()) {
-            return cron.isPresent() ? cron.get() : new Schedule.ByHand();
-        }
-        return cron.isEmpty() && rates.size() == 1
-                ? new Schedule.Rate(rates.get(0))
-                : new Schedule.Several(cron, rates);
+        var rates = annotations(method).stream()
+                .filter(scheduled -> texts.constant(scheduled.cron()).isEmpty())
+                .map(scheduled -> Schedule.every(rate(scheduled, method)));
+        return Schedule.of(Stream.concat(rates, expressions(method)));
     }
 
     /** The firings of the method's cron expressions; empty if it has none, or only disabled ones. */
-    Optional<Schedule.Cron> cron(Method method) {
-        var expressions = new ArrayList<Schedule.Cron.InZone>();
-        for (var scheduled : annotations(method)) {
-            var expression = texts.constant(scheduled.cron());
-            if (!expression.isEmpty() && !expression.equals(Scheduled.CRON_DISABLED)) {
-                expressions.add(new Schedule.Cron.InZone(CronExpression.parse(expression), zone(scheduled)));
-            }
-        }
-        return expressions.isEmpty() ? Optional.empty() : Optional.of(new Schedule.Cron(expressions));
+    public Optional<Schedule> cron(Method method) {
+        return Schedule.of(expressions(method));
+    }
+
+    /** Whether the method has a cron expression, be it a disabled one. */
+    public boolean hasCron(Method method) {
+        return annotations(method).stream().anyMatch(scheduled -> !texts.constant(scheduled.cron()).isEmpty());
+    }
+
+    private Stream<Schedule> expressions(Method method) {
+        return annotations(method).stream().flatMap(scheduled -> Stream.of(texts.constant(scheduled.cron()))
+                .filter(expression -> !expression.isEmpty() && !expression.equals(Scheduled.CRON_DISABLED))
+                .map(expression -> Schedule.cron(expression, zone(scheduled))));
     }
 
     /** Spring schedules an overriding method by its own annotations alone, if it has any. */

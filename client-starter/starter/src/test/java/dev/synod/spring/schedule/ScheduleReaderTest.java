@@ -1,11 +1,11 @@
-package dev.synod.spring.job;
+package dev.synod.spring.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spring.aop.AnnotationTexts;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,21 +36,20 @@ class ScheduleReaderTest {
         assertThat(schedule(method).text()).isEqualTo(text);
     }
 
-    @Test
-    void severalExpressionsFireAtTheTimesOfEach() throws Exception {
-        assertThat(firingsOfCalls("week", 0, 22 * 3_600, 68 * 3_600))
-                .containsExactly(-4L * 3_600, 22L * 3_600, 68L * 3_600);
-    }
+    /** All times are seconds after noon of a Friday. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            week        | 79200 165600 244800
+            rateAndCron | 10 20 25 30
+            twoRates    | 10 20 25 30 40 50 60
+            """)
+    void severalSchedulesFireAtTheTimesOfEach(String method, String seconds) throws Exception {
+        var times = schedule(method).times();
 
-    @Test
-    void aRateBesideAnExpressionLosesNoFiring() throws Exception {
-        assertThat(firingsOfCalls("rateAndCron", 7, 17, 25, 27, 37)).containsExactly(0L, 10L, 25L, 20L, 30L);
-    }
-
-    @Test
-    void twoRatesLoseNoFiring() throws Exception {
-        assertThat(firingsOfCalls("twoRates", 9, 9, 19, 29, 34, 39, 49, 59, 59))
-                .containsExactly(0L, 0L, 10L, 20L, 25L, 30L, 40L, 50L, 50L);
+        assertThat(Stream.iterate(times.next(FRIDAY_NOON), times::next)
+                        .limit(seconds.split(" ", -1).length)
+                        .map(firing -> String.valueOf(Duration.between(FRIDAY_NOON, firing).toSeconds())))
+                .containsExactly(seconds.split(" ", -1));
     }
 
     @Test
@@ -58,18 +57,10 @@ class ScheduleReaderTest {
         assertThatThrownBy(() -> schedule("delayAndCron")).hasMessageContaining("with a fixedDelay");
     }
 
-    /** All times are seconds after noon of a Friday. */
-    private static List<Long> firingsOfCalls(String method, Integer... calls) throws Exception {
-        var schedule = schedule(method);
-        return Stream.of(calls)
-                .map(call -> schedule.at(FRIDAY_NOON.plusSeconds(call)).getEpochSecond() - FRIDAY_NOON.getEpochSecond())
-                .toList();
-    }
-
     private static Schedule schedule(String method) throws Exception {
         var beans = new DefaultListableBeanFactory();
         beans.addEmbeddedValueResolver(new StandardEnvironment()::resolvePlaceholders);
-        return new ScheduleReader(new AnnotationTexts(beans)).firings(Methods.class.getMethod(method));
+        return new ScheduleReader(new AnnotationTexts(beans)).firings(Methods.class.getMethod(method)).orElseThrow();
     }
 
     interface Methods {

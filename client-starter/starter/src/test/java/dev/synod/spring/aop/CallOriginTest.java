@@ -26,21 +26,21 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Does the innermost caller decide for whom a thread works? */
-class CallerTest {
+class CallOriginTest {
 
-    private Caller beforeTheTest = Caller.OTHER;
+    private CallOrigin beforeTheTest = CallOrigin.OTHER;
 
     @BeforeEach
     void look() {
-        beforeTheTest = Caller.current();
+        beforeTheTest = CallOrigin.current();
     }
 
     @Test
     void aTestIsItsMethodsButNoThreadThatItStarts() {
-        assertThat(beforeTheTest).isEqualTo(Caller.TEST);
-        assertThat(Caller.current()).isEqualTo(Caller.TEST);
-        assertThat(CompletableFuture.supplyAsync(Caller::current, task -> new Thread(task).start()).join())
-                .isEqualTo(Caller.OTHER);
+        assertThat(beforeTheTest).isEqualTo(CallOrigin.TEST);
+        assertThat(CallOrigin.current()).isEqualTo(CallOrigin.TEST);
+        assertThat(CompletableFuture.supplyAsync(CallOrigin::current, task -> new Thread(task).start()).join())
+                .isEqualTo(CallOrigin.OTHER);
     }
 
     @Test
@@ -50,9 +50,9 @@ class CallerTest {
         application.publishEvent("an order");
         application.close();
 
-        assertThat(seen.remove("PayloadApplicationEvent")).isEqualTo(Caller.TEST);
+        assertThat(seen.remove("PayloadApplicationEvent")).isEqualTo(CallOrigin.TEST);
         assertThat(seen).containsKeys("created", "runner", "ApplicationReadyEvent", "ContextClosedEvent", "destroyed");
-        assertThat(seen.values()).containsOnly(Caller.OTHER);
+        assertThat(seen.values()).containsOnly(CallOrigin.OTHER);
     }
 
     @Test
@@ -61,8 +61,8 @@ class CallerTest {
             context.start();
 
             assertThat(context.getBean(Watcher.class).seen)
-                    .containsEntry("ContextRefreshedEvent", Caller.OTHER)
-                    .containsEntry("ContextStartedEvent", Caller.OTHER);
+                    .containsEntry("ContextRefreshedEvent", CallOrigin.OTHER)
+                    .containsEntry("ContextStartedEvent", CallOrigin.OTHER);
         }
     }
 
@@ -72,7 +72,7 @@ class CallerTest {
 
         new ScheduledMethodRunnable(endpoint, "work").run();
 
-        assertThat(endpoint.seen).isCompletedWithValue(Caller.OTHER);
+        assertThat(endpoint.seen).isCompletedWithValue(CallOrigin.OTHER);
     }
 
     @Test
@@ -81,7 +81,7 @@ class CallerTest {
 
         MockMvcBuilders.standaloneSetup(endpoint).build().perform(MockMvcRequestBuilders.get("/"));
 
-        assertThat(endpoint.seen).isCompletedWithValue(Caller.REQUEST_OR_MESSAGE);
+        assertThat(endpoint.seen).isCompletedWithValue(CallOrigin.REQUEST_OR_MESSAGE);
     }
 
     @Test
@@ -96,7 +96,7 @@ class CallerTest {
             channel.send(new GenericMessage<>("an order"));
         }
 
-        assertThat(endpoint.seen).isCompletedWithValue(Caller.REQUEST_OR_MESSAGE);
+        assertThat(endpoint.seen).isCompletedWithValue(CallOrigin.REQUEST_OR_MESSAGE);
     }
 
     @EnableIntegration
@@ -105,37 +105,37 @@ class CallerTest {
     @RestController
     public static class Endpoint {
 
-        final CompletableFuture<Caller> seen = new CompletableFuture<>();
+        final CompletableFuture<CallOrigin> seen = new CompletableFuture<>();
 
         @GetMapping("/")
         public void work() {
-            seen.complete(Caller.current());
+            seen.complete(CallOrigin.current());
         }
     }
 
     static class Watcher
             implements InitializingBean, CommandLineRunner, ApplicationListener<ApplicationEvent>, DisposableBean {
 
-        final Map<String, Caller> seen = new LinkedHashMap<>();
+        final Map<String, CallOrigin> seen = new LinkedHashMap<>();
 
         @Override
         public void afterPropertiesSet() {
-            seen.put("created", Caller.current());
+            seen.put("created", CallOrigin.current());
         }
 
         @Override
         public void run(String... arguments) {
-            seen.put("runner", Caller.current());
+            seen.put("runner", CallOrigin.current());
         }
 
         @Override
         public void onApplicationEvent(ApplicationEvent event) {
-            seen.put(event.getClass().getSimpleName(), Caller.current());
+            seen.put(event.getClass().getSimpleName(), CallOrigin.current());
         }
 
         @Override
         public void destroy() {
-            seen.put("destroyed", Caller.current());
+            seen.put("destroyed", CallOrigin.current());
         }
     }
 }

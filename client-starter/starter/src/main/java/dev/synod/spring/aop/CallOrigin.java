@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * <p>Each constant lists how the names of its classes begin, and after a {@code #} those of their methods. They are
  * texts, because the application may not have these classes.
  */
-public enum Caller {
+public enum CallOrigin {
 
     /**
      * A web request, a broker's message or an event of a {@code @CausalListener}, which counts as done if the call
@@ -68,17 +68,20 @@ public enum Caller {
     @SuppressWarnings("ImmutableEnumChecker") // List.of
     private final List<String> signs;
 
-    Caller(String... signs) {
+    CallOrigin(String... signs) {
         this.signs = List.of(signs);
     }
 
     /** Reads the stack, which takes some microseconds. */
-    public static Caller current() {
-        return STACK.walk(frames -> frames.map(Caller::of).filter(Optional::isPresent).map(Optional::get).findFirst())
+    public static CallOrigin current() {
+        return STACK.walk(frames -> frames.map(CallOrigin::of)
+                        .filter(Optional::isPresent)
+                        .map(Optional::get)
+                        .findFirst())
                 .orElse(OTHER);
     }
 
-    private static Optional<Caller> of(StackFrame frame) {
+    private static Optional<CallOrigin> of(StackFrame frame) {
         for (var sign : SIGNS.get(frame.getDeclaringClass())) {
             if (frame.getMethodName().startsWith(sign.method())) {
                 return Optional.of(sign.caller());
@@ -87,9 +90,9 @@ public enum Caller {
         return Optional.empty();
     }
 
-    private record Sign(Caller caller, String type, String method) {
+    private record Sign(CallOrigin caller, String type, String method) {
 
-        static Sign of(Caller caller, String text) {
+        static Sign of(CallOrigin caller, String text) {
             var parts = text.split("#", 2);
             return new Sign(caller, parts[0], parts.length == 2 ? parts[1] : "");
         }
