@@ -3,6 +3,7 @@ package dev.synod.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.Candidate;
+import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
 import dev.synod.api.DueRun;
 import dev.synod.api.Election;
@@ -11,6 +12,8 @@ import dev.synod.api.Hold;
 import dev.synod.api.HoldRequest;
 import dev.synod.api.HungCallsRequest;
 import dev.synod.api.Job;
+import dev.synod.api.KeyFirings;
+import dev.synod.api.KeyFiringsRequest;
 import dev.synod.api.MultiHoldRequest;
 import dev.synod.api.OpenSessionRequest;
 import dev.synod.api.OutcomeRequest;
@@ -87,6 +90,22 @@ public abstract class SynodClientContract extends EventsContract {
         private static UseNamesRequest use(String job, String application) {
             var use = new UseNamesRequest.Use(Optional.of("job"), Optional.of(job), Optional.of(application));
             return new UseNamesRequest(Optional.of(List.of(use)));
+        }
+
+        @Test
+        void theOwnerOfAKeyReportsItsFiring() {
+            var group = named("tenants");
+            var owner = Optional.of(session("a"));
+            var entry = new CandidateRequest(owner, Optional.empty(), Optional.empty(), owner, Optional.empty());
+            var token = client().stand(group + ":partitions:acme", "c", entry).term();
+            var firing = Instant.parse("2020-01-01T02:00:00Z");
+            var report = new KeyFiringsRequest.KeyReport(
+                    Optional.of("acme"), token, Optional.of(firing.toString()), Optional.of("due"),
+                    Optional.of("no owner"), Optional.empty());
+            var request = new KeyFiringsRequest(owner, Optional.of("every PT1H"), Optional.of(List.of(report)));
+
+            assertThat(client().reportKeys(group, "Sync.run", request).firings())
+                    .containsExactly(new KeyFirings.KeyFiring("acme", firing, true));
         }
 
         @Test

@@ -402,8 +402,8 @@ class PartitionedTest {
         town.advance(Duration.ofMinutes(1));
         first.bean(Shards.class).run();
         assertThat(first.requests().stream().filter(request -> !request.equals("keepAlive")))
-                .as("the one read that waits is renewed every 30 s")
-                .containsExactly("partitions", "partitions");
+                .as("the read of the group and that of all scheduled work are renewed every 30 s")
+                .containsExactlyInAnyOrder("partitions", "partitions", "jobNews", "jobNews");
     }
 
     private Instance starts(String name, String... settings) {

@@ -26,7 +26,7 @@ import org.springframework.core.annotation.AliasFor;
  * on a method. All annotations with one name share the keys and their owners, and one of them must give the keys.
  *
  * <p>An instance takes keys from the moment the application is ready. The first call waits until it has its share, at
- * most {@code synod.client.leader-wait}. A key that has no owner at the time of a call is left out.
+ * most {@code synod.client.leader-wait}. With a cron schedule, each key gets each firing once, also if it moves then.
  *
  * <p>It does not protect what the method writes. An instance that pauses during the call may wake up when another one
  * owns the key. {@link Fenced} rejects its late writes.
@@ -45,7 +45,7 @@ public @interface Partitioned {
     @AliasFor("value")
     String name() default "";
 
-    /** Fixed keys. Each entry may contain placeholders, and several keys with commas between them. */
+    /** Fixed keys. Each entry may have several with commas between them, or be the placeholder of a text or a list. */
     String[] keys() default {};
 
     /** Fixed keys that are numbers: 16 gives the keys {@code 0} to {@code 15}. */

@@ -2,11 +2,14 @@ package dev.synod.spring.fence;
 
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.OncePerCluster;
+import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.aop.FiringOfKey;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -48,6 +52,31 @@ final class FiringRows {
         return AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class);
     }
 
+    private static boolean hasFiringsOfKeys(Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, Partitioned.class)
+                && AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class).stream()
+                        .anyMatch(scheduled -> !scheduled.cron().isEmpty());
+    }
+
+    /**
+     * The row of one firing of a job or of a key.
+     *
+     * @param firing as text, since databases round and convert times in different ways
+     * @param mayExist whether an earlier attempt may have committed
+     */
+    private record Row(String job, String firing, boolean mayExist, Consumer<Runnable> onConfirmed) {
+
+        /** A forced repetition has a row of its own: that of the success before it may have stayed. */
+        static Row of(ClaimedRun run) {
+            var firing = run.firing() + (run.round() == 0 ? "" : "#" + run.round());
+            return new Row(run.name(), firing, run.attempt() > 1, run::onConfirmed);
+        }
+
+        static Row of(FiringOfKey key) {
+            return new Row(key.name(), key.firing().toString(), key.isResumed(), key.onConfirmed());
+        }
+    }
+
     /**
      * Checks at start-up that a fenced method has the table, if it needs it.
      *
@@ -55,13 +84,14 @@ final class FiringRows {
      */
     void check(Method method) {
         try {
-            if (isJob(method)) {
+            if (isJob(method) || hasFiringsOfKeys(method)) {
                 jdbc.execute("select job, firing, committed_at from " + table + " where 1 = 0");
             }
         } catch (BadSqlGrammarException missing) {
             throw new MisusedAnnotationException(
                     method,
-                    "is @OncePerCluster and @Fenced, but the database of its transactions has no usable table " + TABLE
+                    (isJob(method) ? "is @OncePerCluster" : "is @Partitioned with a cron")
+                            + " and @Fenced, but the database of its transactions has no usable table " + TABLE
                             + " in the schema " + schema.nameIn(dataSource),
                     "Create it with your migrations as in dev/synod/spring/fence/schema-*.sql, and grant SELECT, INSERT"
                             + " and DELETE. Or set synod.client.fence.initialize=always.");
@@ -71,54 +101,49 @@ final class FiringRows {
     }
 
     /**
-     * Calls a fenced method in its transaction, unless it is a job whose firing has committed. The guard row must have
+     * Calls a fenced method in its transaction, unless its firing has committed. The guard row must have
      * the call's token, so that no earlier attempt can still commit.
      */
     @Nullable Object proceed(MethodInvocation call, Method method) throws Throwable {
-        var run = CurrentLease.innermostRun().filter(any -> isJob(method)).orElse(null);
+        var run = FiringOfKey.of(call)
+                .map(Row::of)
+                .or(() -> CurrentLease.innermostRun().filter(any -> isJob(method)).map(Row::of))
+                .orElse(null);
         if (run == null || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
             return call.proceed();
         }
-        run.onConfirmed(() -> delete(run));
+        run.onConfirmed().accept(() -> delete(run));
         // A first attempt does not read: with SERIALIZABLE, PostgreSQL would see conflicts between different jobs.
-        if (run.attempt() > 1 && exists(run)) {
-            LOG.info("an earlier attempt has committed the run {} of {}, so it is done", run.firing(), run.name());
+        if (run.mayExist() && exists(run)) {
+            LOG.info("an earlier attempt has committed the run {} of {}, so it is done", run.firing(), run.job());
             return method.getReturnType() == Optional.class ? Optional.empty() : null;
         }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void beforeCommit(boolean readOnly) {
-                jdbc.update("insert into " + table + " (job, firing) values (?, ?)", run.name(), firing(run));
+                jdbc.update("insert into " + table + " (job, firing) values (?, ?)", run.job(), run.firing());
             }
         });
         return call.proceed();
     }
 
-    /**
-     * As text, since databases round and convert times in different ways. A forced repetition has a row of its own:
-     * that of the success before it may have stayed.
-     */
-    private static String firing(ClaimedRun run) {
-        return run.firing() + (run.round() == 0 ? "" : "#" + run.round());
-    }
-
-    private boolean exists(ClaimedRun run) {
-        return !jdbc.queryForList("select job from " + table + ROW, String.class, run.name(), firing(run)).isEmpty();
+    private boolean exists(Row run) {
+        return !jdbc.queryForList("select job from " + table + ROW, String.class, run.job(), run.firing()).isEmpty();
     }
 
     /** Uses a connection of its own: Spring may still have that of an ended transaction bound to this thread. */
-    private void delete(ClaimedRun run) {
+    private void delete(Row run) {
         try (var connection = dataSource.getConnection();
                 var statement = connection.prepareStatement("delete from " + table + ROW)) {
-            statement.setString(1, run.name());
-            statement.setString(2, firing(run));
+            statement.setString(1, run.job());
+            statement.setString(2, run.firing());
             statement.executeUpdate();
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }
         } catch (SQLException failed) {
             LOG.warn("the row of the run {} of {} stays in {}, which does no harm: {}",
-                    run.firing(), run.name(), TABLE, failed.getMessage());
+                    run.firing(), run.job(), TABLE, failed.getMessage());
         }
     }
 }

@@ -1,10 +1,11 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.aop.FiringOfKey;
 import java.sql.SQLException;
 import org.springframework.dao.QueryTimeoutException;
 
 /** The owner of a key could not store its token in time, because another transaction keeps the guard row locked. */
-public final class GuardRowLockedException extends QueryTimeoutException {
+public final class GuardRowLockedException extends QueryTimeoutException implements FiringOfKey.HeldUp {
 
     private static final long serialVersionUID = 1;
 

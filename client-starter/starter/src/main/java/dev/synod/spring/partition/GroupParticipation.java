@@ -1,5 +1,7 @@
 package dev.synod.spring.partition;
 
+import dev.synod.api.KeyFirings.KeyFiring;
+import dev.synod.api.KeyFiringsRequest.KeyReport;
 import dev.synod.client.Lease;
 import dev.synod.client.Partition;
 import dev.synod.client.PartitionListener;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +50,8 @@ final class GroupParticipation {
 
     /** Null before the context has started, and after it began to stop. */
     private @Nullable Started started;
+
+    private volatile @Nullable Membership lastMember;
 
     private CompletableFuture<?> finished = CompletableFuture.completedFuture(true);
 
@@ -121,8 +126,21 @@ final class GroupParticipation {
                 return List.of();
             }
         }
-        var member = now.member;
+        return ownedNow();
+    }
+
+    /** As {@link #owned}, but it neither joins nor waits. */
+    List<Partition> ownedNow() {
+        Membership member;
+        synchronized (this) { // the listeners may hear of a key before the group has its member
+            member = started == null ? null : started.member;
+        }
         return member == null ? List.of() : member.owned();
+    }
+
+    /** As {@link Membership#report}. Calls still end after this process has left the group. */
+    List<KeyFiring> report(String method, String schedule, List<KeyReport> reports) {
+        return Objects.requireNonNull(lastMember).report(method, schedule, reports).firings();
     }
 
     synchronized void leave() {
@@ -250,6 +268,7 @@ final class GroupParticipation {
             synchronized (GroupParticipation.this) {
                 if (!hasEnded) {
                     var joined = joining.apply(partitions);
+                    lastMember = joined;
                     member = joined;
                     joined.onDifferentKeys(this::askSoon);
                     var unused = joined.settled().thenRun(() -> settled.complete(true));

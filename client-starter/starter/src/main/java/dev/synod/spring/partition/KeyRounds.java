@@ -3,6 +3,7 @@ package dev.synod.spring.partition;
 import dev.synod.client.Lease;
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.Partition;
+import dev.synod.client.PartitionListener;
 import dev.synod.spring.aop.LeaseInvocation;
 import dev.synod.spring.aop.LeaseSource;
 import dev.synod.spring.aop.MisusedAnnotationException;
@@ -35,6 +36,9 @@ final class KeyRounds extends ScheduledWork {
     private final GroupParticipation group;
     private final Limit limit;
 
+    /** Present if the method has a cron expression. It decides on the calls for that. */
+    private final Optional<KeyCalendar> calendar;
+
     /** The keys whose scheduled calls wait or run. */
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
@@ -43,22 +47,32 @@ final class KeyRounds extends ScheduledWork {
         this.attendance = attendance;
         group = attendance.group();
         limit = Limit.of(concurrency);
+        calendar = declared.cron().map(schedule -> new KeyCalendar(this, group, schedule, runner));
+        calendar.ifPresent(present -> group.add(new PartitionListener() {
+            @Override
+            public void assigned(Partition partition) {
+                present.wake();
+            }
+        }));
         attendance.serve(this::isScheduled);
     }
 
     @Override
     protected void scheduleChanged() {
         attendance.adjust();
+        calendar.filter(any -> runner().isRunning()).ifPresent(KeyCalendar::wake);
     }
 
     /** The first round waits for this instance's share, so it needs a thread. */
     @Override
     protected CompletableFuture<Boolean> due(Optional<Instant> firing) {
+        if (firing.isPresent()) {
+            calendar.orElseThrow().fire(firing.get());
+            return CompletableFuture.completedFuture(false);
+        }
         return CompletableFuture.supplyAsync(group::owned, runner().ports().threads())
-                .thenCompose(owned -> CompletableFuture.allOf(owned.stream()
-                        .filter(partition -> busy.add(partition.key()))
-                        .map(this::callFor)
-                        .toArray(CompletableFuture<?>[]::new)))
+                .thenCompose(owned -> CompletableFuture.allOf(
+                        owned.stream().map(this::callUnlessBusy).toArray(CompletableFuture<?>[]::new)))
                 .handle((done, failure) -> {
                     if (failure != null) {
                         LoggerFactory.getLogger(KeyRounds.class).error("{} has got no keys", name(), failure);
@@ -67,15 +81,30 @@ final class KeyRounds extends ScheduledWork {
                 });
     }
 
-    private CompletableFuture<Boolean> callFor(Partition partition) {
-        var order = order(partition);
-        var unused = order.over().thenRun(() -> busy.remove(partition.key()));
-        limit.admit(order, () -> submit(order));
-        return order.overOrHung(); // it completes after over(), so the next round finds the key free
+    /** The result completes after the call's {@code over()}, so the next round finds the key free. */
+    CompletableFuture<Boolean> callUnlessBusy(Partition partition) {
+        return reserve(partition)
+                ? callReserved(partition, new OneKey(group, Optional.of(partition))).overOrHung()
+                : CompletableFuture.completedFuture(false);
     }
 
-    private CallOrder order(Partition partition) {
-        return new CallOrder(new OneKey(group, Optional.of(partition)), "the call for the key " + partition.key());
+    /** Returns false if a call for the key waits or runs. Otherwise {@link #callReserved} must follow. */
+    boolean reserve(Partition partition) {
+        return busy.add(partition.key());
+    }
+
+    CallOrder callReserved(Partition partition, LeaseSource source) {
+        var order = order(partition, source);
+        var unused = order.over().thenRun(() -> {
+            busy.remove(partition.key());
+            calendar.ifPresent(KeyCalendar::wake);
+        });
+        limit.admit(order, () -> submit(order));
+        return order;
+    }
+
+    private static CallOrder order(Partition partition, LeaseSource source) {
+        return new CallOrder(source, "the call for the key " + partition.key());
     }
 
     /** Guards a call of the method. */
@@ -96,10 +125,17 @@ final class KeyRounds extends ScheduledWork {
 
     /** The error handler must hear which key has failed. */
     private @Nullable Object callForOneKey(CallOrder order, LeaseInvocation rules, MethodInvocation invocation) {
+        Partition partition;
+        if (order.source() instanceof FiringCall call) {
+            call.firing().attachTo(invocation);
+            partition = call.key().partition();
+        } else {
+            partition = ((OneKey) order.source()).partition().orElseThrow();
+        }
         try {
             return proceed(order, rules, invocation);
         } catch (Throwable e) {
-            throw failure(((OneKey) order.source()).partition().orElseThrow().key(), e);
+            throw failure(partition.key(), e);
         }
     }
 
@@ -113,7 +149,8 @@ final class KeyRounds extends ScheduledWork {
         int failed = 0;
         for (var partition : group.owned()) {
             try {
-                proceed(order(partition), rules, invocation.invocableClone());
+                var order = order(partition, new OneKey(group, Optional.of(partition)));
+                proceed(order, rules, invocation.invocableClone());
             } catch (Throwable e) {
                 if (++failed <= MOST_SHOWN) {
                     keys.add(partition.key());
