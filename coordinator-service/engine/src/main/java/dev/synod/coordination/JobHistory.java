@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * A job with all that tells what became of its firings.
  *
  * @param schedule empty if no instance has declared the job
+ * @param earlier the schedule that it has replaced
  * @param instances how many open sessions have declared it
  * @param isPunctual whether none of them may claim a rate's firing at any time of its period
  * @param forgottenThrough a firing up to this one may have had a run that is no longer stored
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public record JobHistory(
         JobView job,
         Optional<ScheduleView> schedule,
+        Optional<Earlier> earlier,
         int instances,
         boolean isPunctual,
         Optional<Instant> forgottenThrough,
@@ -42,6 +44,9 @@ public record JobHistory(
      */
     public record Attempts(Instant firing, Optional<RequestView> begunFor, List<RunView> earlier) {}
 
+    /** A schedule that was in force until another took its place. */
+    public record Earlier(ScheduleView schedule, Instant until) {}
+
     public JobName name() {
         return job.name();
     }
@@ -59,9 +64,18 @@ public record JobHistory(
                 known.since(),
                 Stream.concat(known.gaps().stream(), Stream.of(gap)).toList(),
                 known.work()));
+        return with(longer, earlier);
+    }
+
+    /** Returns it as if its schedule had never been replaced. */
+    public Optional<JobHistory> withEarlierSchedule() {
+        return earlier.map(replaced -> with(Optional.of(replaced.schedule()), Optional.empty()));
+    }
+
+    private JobHistory with(Optional<ScheduleView> other, Optional<Earlier> before) {
         return new JobHistory(
-                job, longer, instances, isPunctual, forgottenThrough, runs, inProgress, attempts, lastSuccess, waiting,
-                changed);
+                job, other, before, instances, isPunctual, forgottenThrough, runs, inProgress, attempts, lastSuccess,
+                waiting, changed);
     }
 
     public Optional<RequestView> waiting(Instant firing) {

@@ -30,6 +30,11 @@ public final class JobMarks {
         return new NameUse(NameUse.Kind.LOCK, job.behind(PREFIX + "punctual:"), "-");
     }
 
+    /** No session has this name. From level 13 on, the schedule that the job had before is stored under it. */
+    public static JobName earlier(JobName job) {
+        return new JobName(job.behind(PREFIX + "earlier:"));
+    }
+
     public static boolean isMark(String name) {
         return name.startsWith(PREFIX);
     }

@@ -189,7 +189,7 @@ public final class JobService {
             return Optional.of("must not be in the future");
         }
         boolean isOlder = calendar.history().schedule().filter(known -> !firing.isAfter(known.since())).isPresent();
-        if (isOlder && force == RequestView.Force.YES) {
+        if ((isOlder && force == RequestView.Force.YES) || calendar.isOfEarlierSchedule(firing)) {
             return Optional.empty();
         }
         return calendar.timetable().filter(times -> !times.has(firing)).map(times -> "has no run, and is not in the"

@@ -2,6 +2,7 @@ package dev.synod.node;
 
 import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.state.CoordinationState;
 import dev.synod.node.port.PeerMessage.RequestId;
 import dev.synod.node.request.AppliedState;
@@ -19,12 +20,12 @@ public final class DecreeReader {
     private DecreeReader() {}
 
     /** What a decree says. */
-    public record Reading(RequestId id, Instant at, Command command) {}
+    public record Reading(RequestId id, Instant at, Command command, Rules rules) {}
 
     /** Empty where the decree holds no command that can be read at this level, and so changes nothing. */
     public static Optional<Reading> read(Decree.Payload payload, int level) {
         return CommandEnvelope.read(payload, level)
-                .map(envelope -> new Reading(envelope.id(), envelope.at(), envelope.command()));
+                .map(envelope -> new Reading(envelope.id(), envelope.at(), envelope.command(), envelope.rules()));
     }
 
     /** Whether a release that supports all levels could read the decree. */

@@ -341,8 +341,9 @@ class JobCalendarTest {
     }
 
     @Test
-    void aFiringOfAnEarlierScheduleRunsByForce() {
+    void aFiringOfAForgottenScheduleRunsByForce() {
         until(25);
+        people.declare(JOB, "every PT2H", a);
         people.declare(JOB, "every PT1H", a);
         until(35);
 

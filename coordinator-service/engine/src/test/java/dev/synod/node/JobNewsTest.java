@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -381,7 +382,9 @@ class JobNewsTest {
             assertThat(second(people.now())).isEqualTo(skipped + 3);
             stop(b);
             until(skipped + 62);
-            assertThat(firings()).containsExactly(skipped + " schedule_changed");
+            assertThat(firings()).containsExactly(
+                    skipped + " schedule_changed", "40 not_claimed", "30 not_claimed", "20 not_claimed",
+                    "10 not_claimed");
         }
 
         @Test
@@ -400,6 +403,57 @@ class JobNewsTest {
             stop(a);
 
             assertThat(new Watcher(instance("c", "schedule", NEW), "1h").due()).isEmpty();
+        }
+    }
+
+    @Nested
+    class EarlierSchedule {
+
+        private static final String DAILY = "every PT24H";
+
+        @BeforeEach
+        void theOnlyInstanceStopsAfterOneRun() {
+            run(10, a);
+            until(12);
+            stop(a);
+        }
+
+        private String deployAt(long second) {
+            until(second);
+            return instance("b", "schedule", DAILY);
+        }
+
+        @Test
+        void whatItHasMissedIsAProblemAndCanBeRequestedButIsNotMadeUp() {
+            var b = deployAt(25);
+            until(60);
+
+            assertThat(firings()).containsExactly("20 no_instance", "10 succeeded");
+            assertThat(problems()).map(ProblemList.Item::code).containsExactly("job-missed");
+            assertThat(new Watcher(b, "1h").due()).isEmpty();
+            var anna = new JobService.Sender("anna", NONE);
+            people.done(people.jobs().request(JOB, StartRunRequest.of(second(20)), anna, request()));
+            assertThat(new Watcher(b, "1h").due()).containsExactly("20 requested");
+        }
+
+        @Test
+        void whatWasTurnedOffIsNoProblem() {
+            instance("off", "turned_off", "-");
+            deployAt(25);
+            until(60);
+
+            assertThat(firings()).containsExactly("20 turned_off", "10 succeeded");
+            assertThat(problems()).isEmpty();
+        }
+
+        @Test
+        void itIsDeletedWithTheJob() {
+            deployAt(25);
+            until(60);
+
+            people.done(people.runs().delete(JOB, request()));
+
+            assertThat(firings()).isEmpty();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.synod.coordination.state;
 
 import dev.synod.coordination.JobMarks;
 import dev.synod.coordination.NameUse;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.ScheduleView;
 import dev.synod.coordination.ScheduleView.Cause;
 import dev.synod.coordination.ScheduleView.Gap;
@@ -99,6 +100,9 @@ final class JobSchedules implements StateSection {
             }
             return Optional.empty();
         }
+        if (known != null && known.text().isPresent() && meter.rules().includes(Rules.LEVEL_13)) {
+            keepEarlier(job, known, transition.at());
+        }
         boolean isFull = known == null && byJob.size() >= limit;
         Optional<JobName> unused = isFull ? longestUnused() : Optional.empty();
         if (!isFull || unused.isPresent()) {
@@ -106,6 +110,19 @@ final class JobSchedules implements StateSection {
             unused.ifPresent(this::remove);
         }
         return unused;
+    }
+
+    /**
+     * Keeps a schedule that is replaced, or the firings that it has missed would vanish. It has had no instance from
+     * now on, so it gives way to the schedule of a new job.
+     */
+    private void keepEarlier(JobName job, ScheduleView replaced, Instant now) {
+        JobName name = JobMarks.earlier(job);
+        if (has(name) || byJob.size() < limit) {
+            var gaps = replaced.gaps().stream().map(gap -> ended(gap, now));
+            var unused = new Gap(Cause.NO_INSTANCE, now, Instant.MAX);
+            put(name, with(replaced, Stream.concat(gaps, Stream.of(unused)).toList()));
+        }
     }
 
     private static Gap ended(Gap gap, Instant now) {
@@ -197,8 +214,10 @@ final class JobSchedules implements StateSection {
     }
 
     void remove(JobName job) {
-        Optional.ofNullable(byJob.remove(job.text()))
-                .ifPresent(known -> meter.shrink(EntrySizes.schedule(job.text(), known.text())));
+        for (JobName name : List.of(job, JobMarks.earlier(job))) {
+            Optional.ofNullable(byJob.remove(name.text()))
+                    .ifPresent(known -> meter.shrink(EntrySizes.schedule(name.text(), known.text())));
+        }
         if (isEmpty()) {
             outages = List.of();
             lastRow = Optional.empty();

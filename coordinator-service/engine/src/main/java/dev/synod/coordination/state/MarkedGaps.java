@@ -1,5 +1,6 @@
 package dev.synod.coordination.state;
 
+import dev.synod.coordination.JobHistory;
 import dev.synod.coordination.JobMarks;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.RunView;
@@ -30,9 +31,22 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
         Optional<Gap> changed = mark(JobMarks.refused(job, schedule.text().get()))
                 .flatMap(mark -> lived(mark, lastRunBefore(schedule, job, mark.since()), schedule.since()))
                 .map(time -> new Gap(Cause.SCHEDULE_CHANGED, time.from(), schedule.since()));
-        var gaps = Stream.of(schedule.gaps().stream(), changed.stream(), turnedOff(job)).flatMap(some -> some).toList();
+        var off = stored(job.text()).stream().flatMap(own -> turnedOff(job, own));
+        var gaps = Stream.of(schedule.gaps().stream(), changed.stream(), off).flatMap(some -> some).toList();
         Instant since = changed.map(Gap::from).orElse(schedule.since());
         return new ScheduleView(schedule.text(), schedule.position(), since, gaps, schedule.work());
+    }
+
+    /** Returns the schedule that this one has replaced. A pause that outlasts the change is a gap of both. */
+    Optional<JobHistory.Earlier> before(ScheduleView schedule, JobName job) {
+        return stored(JobMarks.earlier(job).text()).map(earlier -> {
+            var gaps = Stream.of(earlier.gaps().stream(), schedule.gaps().stream(), turnedOff(job, earlier))
+                    .flatMap(some -> some)
+                    .toList();
+            return new JobHistory.Earlier(
+                    new ScheduleView(earlier.text(), earlier.position(), earlier.since(), gaps, earlier.work()),
+                    schedule.since());
+        });
     }
 
     private Optional<ScheduleView> mark(NameUse use) {
@@ -44,9 +58,8 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
         return Optional.ofNullable(runs.schedules().all().get(job));
     }
 
-    private Stream<Gap> turnedOff(JobName job) {
-        return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> stored(job.text()).stream()
-                .flatMap(schedule -> schedule.gaps().stream())
+    private Stream<Gap> turnedOff(JobName job, ScheduleView stored) {
+        return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> stored.gaps().stream()
                 .filter(gap -> gap.cause() == Cause.NO_INSTANCE)
                 .flatMap(gap -> lived(mark, gap.from(), gap.until()).stream()
                         .map(time -> new Gap(

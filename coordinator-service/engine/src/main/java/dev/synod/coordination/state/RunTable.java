@@ -559,9 +559,12 @@ final class RunTable {
     /** Returns a job with its newest {@code limit} runs before a firing. */
     JobHistory history(JobName job, Optional<Instant> firing, int limit) {
         List<RunView> runs = before(job, firing, limit);
+        var schedule = schedules.find(job);
+        var marked = new MarkedGaps(this, requests);
         return new JobHistory(
                 seen(job),
-                schedules.find(job).map(schedule -> new MarkedGaps(this, requests).addTo(schedule, job)),
+                schedule.map(known -> marked.addTo(known, job)),
+                schedule.flatMap(known -> marked.before(known, job)),
                 schedules.instances(job),
                 schedules.isPunctual(job),
                 find(job).map(JobEntry::forgottenThrough).orElseGet(() -> former.of(job.text())),

@@ -48,6 +48,9 @@ public final class JobCalendar {
     /** Nothing is known of the firings up to this time. */
     private final Instant begin;
 
+    /** That of the schedule before this one. Its missed firings are shown, but only a request makes them up. */
+    private final Optional<JobCalendar> before;
+
     JobCalendar(JobHistory history, Timetable.Cron cron, Instant now) {
         this.history = history;
         this.now = now;
@@ -60,6 +63,7 @@ public final class JobCalendar {
                 .toList();
         Instant since = history.schedule().map(ScheduleView::since).orElse(now);
         begin = later(since, history.forgottenThrough().orElse(since));
+        before = history.withEarlierSchedule().map(earlier -> new JobCalendar(earlier, cron, now));
     }
 
     /** Returns the first jobs, with what {@link #recentlyMissed} needs. Runs on the node's event loop. */
@@ -179,11 +183,25 @@ public final class JobCalendar {
      * must have more than so many runs until then, or all.
      */
     public List<Instant> missed(Instant after, Instant until, int limit) {
-        return timetable.stream()
+        var own = timetable.stream()
                 .flatMap(times -> times.newest(later(after, begin), earlier(until, newestLate(times)), limit).stream())
                 .filter(firing -> !runs.containsKey(firing))
-                .filter(firing -> runs.size() <= limit || firing.isAfter(runs.firstKey()))
-                .toList();
+                .filter(firing -> runs.size() <= limit || firing.isAfter(runs.firstKey()));
+        var others = before.stream().flatMap(old -> old.missed(after, earlier(until, endOf(old)), limit).stream());
+        return Stream.concat(own, others).distinct().sorted(Comparator.reverseOrder()).limit(limit).toList();
+    }
+
+    /** Returns the time up to which the instances with the earlier schedule should have called for its firings. */
+    private Instant endOf(JobCalendar old) {
+        return history.earlier().orElseThrow().until().minus(old.leeway());
+    }
+
+    /** Returns whether this is a firing that the earlier schedule had while it was in force. */
+    public boolean isOfEarlierSchedule(Instant firing) {
+        return before.filter(old -> old.covers(firing) && !firing.isAfter(endOf(old)))
+                .flatMap(JobCalendar::timetable)
+                .filter(times -> times.has(firing))
+                .isPresent();
     }
 
     private Instant newestLate(Timetable times) {
@@ -267,6 +285,9 @@ public final class JobCalendar {
 
     /** Returns a time in which the job could not run, and in which its scheduler may have called for this firing. */
     Optional<Gap> gap(Instant firing) {
+        if (isOfEarlierSchedule(firing)) {
+            return before.flatMap(old -> old.gap(firing));
+        }
         Instant lastCall = lastCall(firing);
         return gaps.stream().filter(gap -> !gap.from().isAfter(lastCall) && !gap.until().isBefore(firing)).findFirst();
     }

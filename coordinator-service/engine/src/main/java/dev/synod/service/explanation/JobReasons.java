@@ -227,6 +227,9 @@ public final class JobReasons {
         if (history.waiting(due).isPresent()) {
             return "It is requested, and has not begun yet.";
         }
+        if (calendar.isOfEarlierSchedule(due)) {
+            return explainMissed(due);
+        }
         return calendar.covers(due) ? explainScheduled(due) : explainUnknown(due);
     }
 
@@ -245,6 +248,10 @@ public final class JobReasons {
             add("just-due", "The firing was due at " + viewer.at(due) + ", so an instance may still call for it.");
             return "It has not begun yet.";
         }
+        return explainMissed(due);
+    }
+
+    private String explainMissed(Instant due) {
         var because = explainCause(due);
         add("missed", "Nobody has run the firing of " + viewer.at(due) + ".", makeUp(due));
         return "It did not run then, because " + because + ".";

@@ -17,6 +17,7 @@ final class JobLies {
         return showing(job -> new JobHistory(
                 job.job(),
                 Optional.empty(),
+                Optional.empty(),
                 job.instances(),
                 job.isPunctual(),
                 job.forgottenThrough(),

@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Compares what is shown of each firing, after the faults have ended, with what has happened. Spec: {@code
@@ -55,10 +56,9 @@ final class JobChecker {
         truths.forEach((job, truth) -> {
             var shown = record.shown().getOrDefault(job, List.of());
             var listed = shown.stream().map(Firing::firing).toList();
-            truth.firings().stream()
-                    .filter(due -> truth.wasInForce(due) || wasSkipped(due, truth))
-                    .forEach(due -> Law.RUN_OR_SHOWN.check(
-                            listed.contains(due), () -> "the firing " + due + " of " + job + " is not in " + listed));
+            var current = truth.firings().stream().filter(due -> truth.wasInForce(due) || wasSkipped(due, truth));
+            Stream.concat(truth.earlierFirings().stream(), current).forEach(due -> Law.RUN_OR_SHOWN.check(
+                    listed.contains(due), () -> "the firing " + due + " of " + job + " is not in " + listed));
             shown.forEach(firing -> check(job, firing, truth));
         });
     }

@@ -4,6 +4,7 @@ import dev.synod.coordination.Command;
 import dev.synod.coordination.JobMarks;
 import dev.synod.coordination.NameUse;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.name.FencingToken;
 import dev.synod.coordination.name.JobName;
@@ -35,6 +36,7 @@ final class JobTruth {
     private final JobName job;
     private final Map<SessionId, Schedule> instances = new LinkedHashMap<>();
     private final Set<SessionId> off = new HashSet<>();
+    private final Map<SessionId, List<Instant>> firingsOf = new HashMap<>();
     private final Map<SessionId, Duration> ttls = new HashMap<>();
     private final Map<SessionId, Moment> endedAt = new HashMap<>();
     private final Map<SessionId, Instant> offAt = new HashMap<>();
@@ -47,6 +49,7 @@ final class JobTruth {
     private final Set<Instant> cancelled = new HashSet<>();
     private boolean isPaused;
     private Optional<Schedule> schedule = Optional.empty();
+    private List<Instant> earlier = List.of();
     private Instant since = Instant.MAX;
     private Instant deletedAt = Instant.MIN;
     private Instant newestRun = Instant.MIN;
@@ -116,6 +119,10 @@ final class JobTruth {
         if (!instances.isEmpty() && schedule.filter(instances::containsValue).isEmpty()) {
             var next = Optional.of(instances.values().iterator().next());
             if (!next.equals(schedule)) {
+                boolean isKept = step.entry().reading().filter(by -> by.rules().includes(Rules.LEVEL_13)).isPresent();
+                earlier = firings().stream()
+                        .filter(firing -> isKept && wasInForce(firing) && firing.isBefore(now.dated()))
+                        .toList();
                 schedule = next;
                 since = chosen;
                 lastRunBefore = newestRun;
@@ -132,6 +139,7 @@ final class JobTruth {
             case Command.CancelRequest cancel when cancel.job().equals(job) -> cancelled.add(cancel.firing());
             case Command.DeleteJob delete when delete.job().equals(job) && outcome instanceof Outcome.Done -> {
                 schedule = Optional.empty();
+                earlier = List.of();
                 deletedAt = chosen;
             }
             case Command other -> {
@@ -151,6 +159,7 @@ final class JobTruth {
             if (use.equals(new NameUse(NameUse.Kind.SCHEDULE, job.text(), one.text()))) {
                 instances.put(session, one);
                 declaredAt.putIfAbsent(session, chosen);
+                firingsOf.put(session, one.firings());
             } else if (use.equals(JobMarks.refused(job, one.text())) && one == Schedule.ODD) {
                 refusedAt.putIfAbsent(session, chosen);
             }
@@ -177,7 +186,12 @@ final class JobTruth {
         return schedule.map(Schedule::firings).orElse(List.of());
     }
 
-    /** Whether that schedule was in force at this time, and the job was not deleted after it. */
+    /** The firings that the schedule before it had while it was in force. Below level 13 nothing tells of them. */
+    List<Instant> earlierFirings() {
+        return earlier;
+    }
+
+    /** Whether the last schedule was in force at this time, and the job was not deleted after it. */
     boolean wasInForce(Instant time) {
         return time.isAfter(since);
     }
@@ -188,12 +202,13 @@ final class JobTruth {
     }
 
     /**
-     * Whether a session had declared the job at this time, and the cluster can know that. When another ends, it counts
-     * the last time to live as a gap, unless a session that is still open covers it.
+     * Whether a session had declared this firing by its time, and the cluster can know that. When another ends, it
+     * counts the last time to live as a gap, unless a session that is still open covers it.
      */
     boolean hadDeclared(SessionId session, Instant time) {
         Instant end = endedAt.getOrDefault(session, Moment.NEVER).chosen();
         return declaredAt.getOrDefault(session, Instant.MAX).isBefore(time)
+                && firingsOf.getOrDefault(session, List.of()).contains(time)
                 && endedAt.entrySet().stream()
                         .filter(other -> !other.getKey().equals(session) && !other.getValue().chosen().isBefore(end))
                         .allMatch(other -> other.getValue().dated().minus(ttl(other.getKey())).isAfter(time));
