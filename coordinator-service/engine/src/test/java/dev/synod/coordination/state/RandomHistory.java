@@ -61,7 +61,7 @@ final class RandomHistory {
     private Optional<Command> keyReport(Random dice) {
         return coordination.election(new ElectionName("crawl:partitions:a")).leader().map(owner -> {
             var cause = Optional.of("no paper").filter(any -> dice.nextBoolean());
-            var stage = KeyReport.Stage.values()[dice.nextInt(3)];
+            var stage = List.of(KeyReport.Stage.values()).get(dice.nextInt(3));
             var firing = Instant.ofEpochSecond(slot / 20 * 20);
             var report = new KeyReport("a", owner.term().orElseThrow(), firing, stage, cause, cause);
             var method = RandomCommands.JOBS.get(dice.nextInt(2));
