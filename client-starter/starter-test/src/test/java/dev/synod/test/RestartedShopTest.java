@@ -76,7 +76,7 @@ class RestartedShopTest {
     @Test
     void whatWasLeftBehindWhileNobodyRanIsDoneAfterTheStart(SynodControl synod) {
         context.stop();
-        var firing = synod.clock().instant().truncatedTo(ChronoUnit.MINUTES).plusSeconds(600);
+        var firing = synod.clock().instant().truncatedTo(ChronoUnit.MINUTES).minusSeconds(30);
         synod.otherRuns("bills", firing).close();
         shop.billed().clear();
 

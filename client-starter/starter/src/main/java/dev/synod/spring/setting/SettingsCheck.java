@@ -49,7 +49,8 @@ final class SettingsCheck implements ApplicationContextInitializer<ConfigurableA
             Map.entry("outbox.enabled", boolean.class),
             Map.entry("outbox.initialize", String.class),
             Map.entry("outbox.wait-at-most", Duration.class),
-            Map.entry("outbox.relay-interval", Duration.class));
+            Map.entry("outbox.relay-interval", Duration.class),
+            Map.entry("scheduling.concurrency", int.class));
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
