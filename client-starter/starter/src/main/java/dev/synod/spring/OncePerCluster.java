@@ -62,8 +62,8 @@ public @interface OncePerCluster {
     boolean overlap() default false;
 
     /**
-     * Which firings are made up if they have no run, for example because no instance was running. May contain
-     * placeholders. Default: recent.
+     * Which firings are made up if they have no run, for example because no instance was running: {@code recent},
+     * {@code last}, {@code none}, or a duration. May contain placeholders. Default: recent.
      *
      * <ul>
      *   <li>{@code recent}: the newest firing, if it is at most an hour late and was not left out beside another run.

@@ -284,12 +284,12 @@ public abstract class ScheduledWork {
     }
 
     private Optional<CallOrder> take() {
-        for (var waiting : handed) {
-            if (waiting.thread().map(Thread.currentThread()::equals).orElse(true) && handed.remove(waiting)) {
-                return Optional.of(waiting.order());
-            }
-        }
-        return Optional.empty();
+        // Another thread may take an order first. Then this one takes the next.
+        return List.copyOf(handed).stream()
+                .filter(waiting -> waiting.thread().map(Thread.currentThread()::equals).orElse(true))
+                .filter(handed::remove)
+                .map(Handed::order)
+                .findFirst();
     }
 
     /** Runs the method under the order's lease, and ends it if it hangs. */
