@@ -509,8 +509,8 @@ public final class EmbeddedSynodClient implements SynodClient {
     }
 
     /** Interrupts the runs and hung calls of a job, as {@code synod jobs abort} does. */
-    public AbortedCalls abort(String job, boolean force) {
-        return call(context -> hungCalls.abort(job, new AbortRequest(Optional.of(force)), "test", context));
+    public AbortedCalls abort(String job, AbortRequest request) {
+        return call(context -> hungCalls.abort(job, request, "test", context));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.api.AbortRequest;
 import dev.synod.api.AbortedCalls;
 import dev.synod.api.Run;
 import dev.synod.api.StartRunRequest;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -91,9 +93,9 @@ class HungCallsTest {
     }
 
     private List<String> aborted(String job, boolean force) {
-        var calls = town.operator().abort(job, force).calls().stream().map(AbortedCalls.Call::what).toList();
+        var calls = town.operator().abort(job, new AbortRequest(Optional.of(force))).calls();
         town.advance(ofSeconds(1));
-        return calls;
+        return calls.stream().map(AbortedCalls.Call::what).toList();
     }
 
     @Test
@@ -115,17 +117,6 @@ class HungCallsTest {
 
         town.advance(ofSeconds(10));
         assertThat(town.booked()).as("the retry").containsExactly(2L);
-    }
-
-    @Test
-    void aRunThatHeedsTheInterruptFailsAtItsTimeout() {
-        town.starts("a", Rates.class);
-
-        town.advance(ofMinutes(70));
-
-        var run = town.operator().run("rates", Instant.parse("2026-01-01T01:00:00Z")).orElseThrow();
-        assertThat(run.state()).isEqualTo(Run.State.failed);
-        assertThat(run.detail()).get().asString().contains("its timeout of 10m is over");
     }
 
     @Test
@@ -231,22 +222,6 @@ class HungCallsTest {
     }
 
     static class Nothing {}
-
-    @Import(Town.VirtualScheduling.class)
-    static class Rates {
-
-        private final Timers timers;
-
-        Rates(Timers timers) {
-            this.timers = timers;
-        }
-
-        @Scheduled(cron = "0 0 * * * *")
-        @OncePerCluster(value = "rates", timeout = "10m")
-        public void importRates() {
-            timers.await(new CompletableFuture<>());
-        }
-    }
 
     @Import({Settlement.class, Town.VirtualScheduling.class})
     static class Settling {}

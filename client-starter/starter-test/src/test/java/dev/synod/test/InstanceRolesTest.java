@@ -75,7 +75,7 @@ class InstanceRolesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRequestedRunBeginsWhereverTheBeanIs(boolean isTurnedOff) {
+    void aRequestedRunBeginsInEachInstanceWithTheBean(boolean isTurnedOff) {
         startWeb(isTurnedOff);
 
         for (var job : List.of("settle", "both", REPORT)) {

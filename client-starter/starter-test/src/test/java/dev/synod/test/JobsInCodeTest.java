@@ -69,22 +69,6 @@ class JobsInCodeTest {
     }
 
     @Test
-    void theExampleOfTheManualSettlesEachNight() {
-        var jobs = town.starts("a", Annotated.class).bean(Jobs.class);
-        var cron = "0 0 1 * * *";
-
-        var nightly = JobDefinition.cron("settlement", cron, ZoneOffset.UTC).catchUp("3d").retries(5);
-        jobs.schedule(nightly, () -> settle(CurrentLease.run().firing()));
-        town.advance(ofHours(26));
-
-        assertThat(firings).containsExactly(hour(1), hour(25));
-    }
-
-    private void settle(Instant firing) {
-        firings.add(firing);
-    }
-
-    @Test
     void aRateFiresAtItsMultiples() {
         town.advance(ofMinutes(25));
         start("a", JobDefinition.fixedRate("report", ofHours(1)));

@@ -61,9 +61,9 @@ public record JobDefinition(
         return with("timeout", limit.toString());
     }
 
-    /** See {@link OncePerCluster#overlap}. */
-    public JobDefinition overlap(boolean mayOverlap) {
-        return with("overlap", mayOverlap);
+    /** Lets runs overlap: see {@link OncePerCluster#overlap}. */
+    public JobDefinition overlap() {
+        return with("overlap", true);
     }
 
     /** See {@link OncePerCluster#maxAttempts}. */

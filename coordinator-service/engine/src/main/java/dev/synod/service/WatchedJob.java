@@ -129,7 +129,7 @@ record WatchedJob(JobName name, Hears hears, Optional<CatchUpRule> catchUp, long
                 Stream.concat(nextFiring.stream(), nextRetry).min(Comparator.naturalOrder()).orElse(Instant.MAX));
     }
 
-    /** A run by hand is no firing of the schedule. It is retried and taken over wherever it could be requested. */
+    /** A run by hand is no firing of the schedule. Each instance that takes requests retries it, or takes it over. */
     private boolean isHeard(DueRun run, JobHistory history, JobClock clock) {
         return switch (hears) {
             case ALL -> true;

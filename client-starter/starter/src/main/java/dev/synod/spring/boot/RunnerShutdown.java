@@ -26,6 +26,9 @@ final class RunnerShutdown extends PhasedLifecycle {
         var patience = Binder.get(context.getEnvironment())
                 .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                 .orElse(Duration.ofSeconds(30));
-        runner.awaitCalls(patience, context.isClosed());
+        runner.awaitCalls(patience);
+        if (context.isClosed()) {
+            runner.endCalls();
+        }
     }
 }

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Claims the firings of one job, whoever asks for them, and reports how their runs have ended. A scheduled call can do
- * nothing about a paused job or an absent Synod, so that is logged once, and not at each firing.
+ * Claims the firings of one job, for the runner and for callers, and reports how their runs have ended. A scheduled
+ * call can do nothing about a paused job or an absent Synod, so that is logged once, and not at each firing.
  */
 final class FiringClaims {
 

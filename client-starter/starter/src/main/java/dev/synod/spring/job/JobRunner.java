@@ -69,7 +69,7 @@ public final class JobRunner implements Jobs {
         return stored;
     }
 
-    private Job named(String job) {
+    private ScheduledJob named(String job) {
         return jobs.job(job)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "this application has no job " + job + ". Its jobs are " + jobs.names()));

@@ -5,15 +5,12 @@ import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.aop.KeyNames;
 import dev.synod.spring.aop.MethodGuard;
 import dev.synod.spring.aop.MethodGuardFactory;
-import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.leader.LeaderOnlyGuardFactory;
 import dev.synod.spring.schedule.CallOrder;
 import dev.synod.spring.schedule.ScheduleReader;
 import dev.synod.spring.schedule.ScheduledWork;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -62,12 +59,7 @@ public final class LeaderJobs implements MethodGuardFactory {
 
     /** Whether the runner calls or watches a method with {@link LeaderOnly}. */
     public boolean hasWork(Method method) {
-        return ScheduleReader.isScheduled(method) || timeout(method).isPresent();
-    }
-
-    private Optional<Duration> timeout(Method method) {
-        var annotation = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
-        return context.runner().texts().timeout(annotation.timeout(), MisusedAnnotationException.named(method));
+        return ScheduleReader.isScheduled(method) || jobs.timeoutOfLeader(method).isPresent();
     }
 
     /** The work of a bean's method for which {@link #hasWork} holds. */
@@ -79,17 +71,18 @@ public final class LeaderJobs implements MethodGuardFactory {
         var runner = context.runner();
         var election = leaders.election(method);
         if (AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class)) {
-            return jobs.created(method, bean, target, Optional.of(election), timeout(method));
+            return jobs.created(method, bean, target, Optional.of(election));
         }
         var schedules = new ScheduleReader(runner.texts());
         var name = KeyNames.of(election.name() + "." + runner.nameOf(method, bean, target));
-        var declared = new ScheduledWork.Declaration(name, method, target, schedules.cron(method), timeout(method));
+        var timeout = jobs.timeoutOfLeader(method);
+        var declared = new ScheduledWork.Declaration(name, method, target, schedules.cron(method), timeout);
         if (!schedules.hasCron(method)) {
             return new LeaderCalls(declared, election, runner);
         }
         names.add(name);
-        var definition = new Job.Definition(
+        var definition = new ScheduledJob.Definition(
                 runner.beanName(bean), declared.cron(), JobRules.OF_LEADER, Optional.of(election), true);
-        return new Job(declared, definition, context);
+        return new ScheduledJob(declared, definition, context);
     }
 }

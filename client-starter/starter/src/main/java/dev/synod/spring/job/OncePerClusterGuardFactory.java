@@ -2,6 +2,7 @@ package dev.synod.spring.job;
 
 import dev.synod.client.Runs.ClaimedRun;
 import dev.synod.spring.JobDefinition;
+import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.WhenLost;
@@ -42,7 +43,7 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
 
     private final JobContext context;
     private final AnnotationTexts texts;
-    private final Map<String, Job> byName = new ConcurrentSkipListMap<>();
+    private final Map<String, ScheduledJob> byName = new ConcurrentSkipListMap<>();
 
     /** What removes each job that is declared in code. Guarded by itself. */
     private final Map<String, Runnable> inCode = new HashMap<>();
@@ -52,7 +53,7 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         texts = context.runner().texts();
     }
 
-    Optional<Job> job(String name) {
+    Optional<ScheduledJob> job(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
@@ -89,18 +90,14 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         return job(method, bean, target);
     }
 
-    private Job job(Method method, @Nullable Object bean, Class<?> target) {
+    private ScheduledJob job(Method method, @Nullable Object bean, Class<?> target) {
         return context.runner()
-                .work(bean, method, Job.class, () -> created(method, bean, target, Optional.empty(), Optional.empty()));
+                .work(bean, method, ScheduledJob.class, () -> created(method, bean, target, Optional.empty()));
     }
 
-    /** @param ofLeader the timeout if the annotation has none */
-    Job created(
-            Method method,
-            @Nullable Object bean,
-            Class<?> target,
-            Optional<ElectionParticipation> election,
-            Optional<Duration> ofLeader) {
+    /** @param election of the method's {@code @LeaderOnly} */
+    ScheduledJob created(
+            Method method, @Nullable Object bean, Class<?> target, Optional<ElectionParticipation> election) {
         var annotation =
                 Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, OncePerCluster.class));
         var subject = MisusedAnnotationException.named(method);
@@ -110,15 +107,22 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
                 : texts.constantName(annotation.value(), method);
         AnnotationTexts.requireNotReserved(name, method);
         var schedules = new ScheduleReader(texts);
-        var definition =
-                new Job.Definition(context.runner().beanName(bean), schedules.firings(method), rules, election, false);
-        var timeout = texts.timeout(annotation.timeout(), subject).or(() -> ofLeader);
+        var definition = new ScheduledJob.Definition(
+                context.runner().beanName(bean), schedules.firings(method), rules, election, false);
+        var timeout = texts.timeout(annotation.timeout(), subject).or(() -> timeoutOfLeader(method));
         var declared = new ScheduledWork.Declaration(name, method, target, schedules.cron(method), timeout);
-        return byName.merge(name, new Job(declared, definition, context), OncePerClusterGuardFactory::ofSameBean);
+        var job = new ScheduledJob(declared, definition, context);
+        return byName.merge(name, job, OncePerClusterGuardFactory::ofSameBean);
+    }
+
+    /** Empty if the method has no {@code @LeaderOnly}, or that has no timeout. */
+    Optional<Duration> timeoutOfLeader(Method method) {
+        return Optional.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class))
+                .flatMap(annotation -> texts.timeout(annotation.timeout(), MisusedAnnotationException.named(method)));
     }
 
     /** Another instance of the same bean, in a scope such as refresh, continues the job. Other beans must not. */
-    private static Job ofSameBean(Job first, Job second) {
+    private static ScheduledJob ofSameBean(ScheduledJob first, ScheduledJob second) {
         var bean = second.definition().bean();
         if (first.definition().bean().equals(bean) && first.method().equals(second.method())) {
             return second;
@@ -150,7 +154,7 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         }
     }
 
-    private Job created(JobDefinition wanted) {
+    private ScheduledJob created(JobDefinition wanted) {
         var name = wanted.name();
         var subject = "The job " + name;
         if (!NameTemplate.isName(name) || name.startsWith("synod.")) {
@@ -164,9 +168,10 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
                     .map(expression -> Schedule.cron(expression, wanted.zone()));
             var schedule = cron.or(() -> wanted.rate().map(Schedule::every));
             var timeout = texts.timeout(annotation.timeout(), subject);
-            return new Job(
+            var rules = JobRules.of(annotation, subject, texts);
+            return new ScheduledJob(
                     new ScheduledWork.Declaration(name, RUN, Runnable.class, cron, timeout),
-                    new Job.Definition("", schedule, JobRules.of(annotation, subject, texts), Optional.empty(), false),
+                    new ScheduledJob.Definition("", schedule, rules, Optional.empty(), false),
                     context);
         } catch (MisusedAnnotationException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);

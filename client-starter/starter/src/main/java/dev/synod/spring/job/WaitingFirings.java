@@ -39,7 +39,7 @@ final class WaitingFirings {
     /** An older run that is abandoned now probably comes from a restored backup, and was finished long ago. */
     private static final Duration LONGEST_RUN = Duration.ofDays(1);
 
-    private final Job job;
+    private final ScheduledJob job;
     private final JobContext context;
 
     /** The firings whose calls are not over, each with the request that it is for. */
@@ -52,7 +52,7 @@ final class WaitingFirings {
     private Optional<Instant> unanswered = Optional.empty();
     private int attempts;
 
-    WaitingFirings(Job job, JobContext context) {
+    WaitingFirings(ScheduledJob job, JobContext context) {
         this.job = job;
         this.context = context;
     }
@@ -66,7 +66,7 @@ final class WaitingFirings {
         if (job.mayRun()) {
             due.stream().filter(run -> run.delay().isZero()).forEach(run -> {
                 var basis = run.request().<Basis>map(Basis.Requested::new).orElse(new Basis.Due());
-                offer(run.firing(), basis, Job.Cause.WAITING);
+                offer(run.firing(), basis, ScheduledJob.Cause.WAITING);
             });
         }
         askLater();
@@ -97,7 +97,7 @@ final class WaitingFirings {
         return Schedule.isRecent(job.definition().schedule(), time, context.now());
     }
 
-    private void offer(Instant firing, Basis basis, Job.Cause cause) {
+    private void offer(Instant firing, Basis basis, ScheduledJob.Cause cause) {
         var key = Map.entry(firing, basis);
         if (offered.add(key)) {
             var unused = job.offer(firing, basis, cause).hasRun().thenRun(() -> offered.remove(key));
@@ -144,7 +144,7 @@ final class WaitingFirings {
             unanswered.filter(firing -> job.mayRun() && !offered.contains(Map.entry(firing, new Basis.Due())))
                     .ifPresent(firing -> {
                         unanswered = Optional.empty();
-                        offer(firing, new Basis.Due(), Job.Cause.UNANSWERED);
+                        offer(firing, new Basis.Due(), ScheduledJob.Cause.UNANSWERED);
                     });
         }
         try {

@@ -4,7 +4,7 @@
  * <p>Door: {@link OncePerClusterGuardFactory}, {@link LeaderJobs}, {@link JobRunner}. Imports: {@code spring.aop},
  * {@code spring.schedule}, {@code spring.leader}, {@code client}.
  *
- * <p>Read first: {@link Job}, {@link WaitingFirings}.
+ * <p>Read first: {@link ScheduledJob}, {@link WaitingFirings}.
  */
 @NullMarked
 package dev.synod.spring.job;

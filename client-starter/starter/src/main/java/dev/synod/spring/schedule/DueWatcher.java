@@ -47,7 +47,7 @@ final class DueWatcher {
         poll = null;
     }
 
-    /** Asks anew, because work has come or changed. */
+    /** Asks again, because work has come or changed. */
     synchronized void restart() {
         if (poll != null) {
             stop();

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -227,22 +227,26 @@ public final class Runner {
         byMethod.values().forEach(work -> work.tickers().forEach(Ticker::stop));
     }
 
-    /**
-     * Treats the running calls as Spring's pool treats its tasks at a shutdown, if they run in its place. That includes
-     * {@code spring.task.scheduling.shutdown}.
-     *
-     * @param isClosed false if the context only stops, which interrupts nothing
-     */
-    public void awaitCalls(Duration patience, boolean isClosed) {
+    /** Waits for the running calls as Spring's pool waits for its tasks when it stops, if they run in its place. */
+    public void awaitCalls(Duration patience) {
+        threads.pool().filter(pool -> !letsTasksComplete(pool)).ifPresent(pool -> awaitEnd(patience));
+    }
+
+    /** Ends them as that pool does when it is destroyed: {@code spring.task.scheduling.shutdown}. */
+    public void endCalls() {
         threads.pool().ifPresent(pool -> {
-            BooleanSupplier areOver = () -> byMethod.values().stream().allMatch(work -> work.calls().areOver());
-            boolean completes =
-                    CallThreads.field(pool, "waitForTasksToCompleteOnShutdown", Boolean.class).orElseThrow();
-            if (!completes && !Polling.until(areOver, patience) && isClosed) {
+            if (!letsTasksComplete(pool)) {
                 byMethod.values().forEach(work -> work.calls().interruptAll());
             }
-            long more = isClosed ? CallThreads.field(pool, "awaitTerminationMillis", Long.class).orElseThrow() : 0;
-            Polling.until(areOver, Duration.ofMillis(more));
+            awaitEnd(Duration.ofMillis(CallThreads.field(pool, "awaitTerminationMillis", Long.class).orElseThrow()));
         });
+    }
+
+    private static boolean letsTasksComplete(ThreadPoolTaskScheduler pool) {
+        return CallThreads.field(pool, "waitForTasksToCompleteOnShutdown", Boolean.class).orElseThrow();
+    }
+
+    private void awaitEnd(Duration patience) {
+        Polling.until(() -> byMethod.values().stream().allMatch(work -> work.calls().areOver()), patience);
     }
 }

@@ -25,12 +25,12 @@ import org.springframework.scheduling.support.CronTrigger;
 public final class SpringScheduling implements SchedulingConfigurer, DisposableBean {
 
     private final Runner runner;
-    private final DefaultScheduler defaultScheduler = new DefaultScheduler();
+    private final SchedulerLookup schedulers = new SchedulerLookup();
     private volatile @Nullable ScheduledTaskRegistrar tasks;
 
     public SpringScheduling(Runner runner, BeanFactory beans) {
         this.runner = runner;
-        defaultScheduler.setBeanFactory(beans);
+        schedulers.setBeanFactory(beans);
     }
 
     /** Must come after each configurer that sets a scheduler. The auto-configuration's beans are defined last. */
@@ -41,7 +41,7 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
             return;
         }
         tasks = registrar;
-        var usual = scheduler instanceof TaskSchedulerRouter ? defaultScheduler.find() : scheduler;
+        var usual = scheduler instanceof TaskSchedulerRouter ? schedulers.find() : scheduler;
         runner.use(CallThreads.inPlaceOf(usual, runner.ports().threads()), registrar::getObservationRegistry);
         registrar.setTaskScheduler(new Interceptor(scheduler));
     }
@@ -57,10 +57,10 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
 
     @Override
     public void destroy() {
-        defaultScheduler.destroy();
+        schedulers.destroy();
     }
 
-    private static final class DefaultScheduler extends TaskSchedulerRouter {
+    private static final class SchedulerLookup extends TaskSchedulerRouter {
 
         TaskScheduler find() {
             return determineDefaultScheduler();
@@ -142,7 +142,7 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
             return () -> scheduler instanceof TaskSchedulerRouter
                             && task instanceof SchedulingAwareRunnable aware
                             && !runner.texts().constant(Objects.toString(aware.getQualifier(), "")).isEmpty()
-                    ? Optional.of(CallThreads.on(defaultScheduler.find(task)))
+                    ? Optional.of(CallThreads.on(schedulers.find(task)))
                     : Optional.empty();
         }
     }

@@ -38,9 +38,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Spec: {@code DueWork.tla}.
  */
-final class Job extends ScheduledWork {
+final class ScheduledJob extends ScheduledWork {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
     private static final String BY_HAND = "a run by hand";
     private static final int LONGEST_SCHEDULE = 1_024;
 
@@ -89,7 +89,7 @@ final class Job extends ScheduledWork {
         WAITING
     }
 
-    Job(Declaration declared, Definition definition, JobContext context) {
+    ScheduledJob(Declaration declared, Definition definition, JobContext context) {
         super(declared, context.runner());
         this.definition = definition;
         this.context = context;
