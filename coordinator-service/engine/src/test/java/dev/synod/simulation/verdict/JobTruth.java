@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What has happened to a job, by the commands in the ledger and their outcomes. */
 final class JobTruth {
@@ -104,7 +105,7 @@ final class JobTruth {
         Instant chosen = SimulatedClock.trueTime(step.entry().instant());
         var now = new Moment(step.entry().reading().map(Reading::at).orElse(chosen), chosen);
         step.entry().meant().ifPresent(command -> step.outcome().ifPresent(outcome -> note(command, outcome, chosen)));
-        for (var session : instances.keySet()) {
+        for (var session : Stream.concat(instances.keySet().stream(), off.stream()).toList()) {
             step.state().session(session).ifPresentOrElse(
                     open -> ttls.put(session, open.ttl()), () -> endedAt.put(session, now));
         }
@@ -201,29 +202,33 @@ final class JobTruth {
         return !wasInForce(time) && time.isAfter(lastRunBefore) && time.isAfter(deletedAt);
     }
 
+    boolean hadDeclared(SessionId session, Instant firing) {
+        return firingsOf.getOrDefault(session, List.of()).contains(firing) && counts(declaredAt, session, firing);
+    }
+
+    boolean hadTurnedOff(SessionId session, Instant time) {
+        return counts(offAt, session, time);
+    }
+
+    boolean wasRefused(SessionId session, Instant time) {
+        return counts(refusedAt, session, time);
+    }
+
     /**
-     * Whether a session had declared this firing by its time, and the cluster can know that. When another ends, it
-     * counts the last time to live as a gap, unless a session that is still open covers it.
+     * Whether a session was among these at a time, and the cluster can know that. When another of them expires, its
+     * last time to live is a gap, unless a session that is still open covers it.
      */
-    boolean hadDeclared(SessionId session, Instant time) {
+    private boolean counts(Map<SessionId, Instant> from, SessionId session, Instant time) {
         Instant end = endedAt.getOrDefault(session, Moment.NEVER).chosen();
-        return declaredAt.getOrDefault(session, Instant.MAX).isBefore(time)
-                && firingsOf.getOrDefault(session, List.of()).contains(time)
+        return from.getOrDefault(session, Instant.MAX).isBefore(time)
                 && endedAt.entrySet().stream()
-                        .filter(other -> !other.getKey().equals(session) && !other.getValue().chosen().isBefore(end))
+                        .filter(other -> from.containsKey(other.getKey()) && !other.getKey().equals(session))
+                        .filter(other -> !other.getValue().chosen().isBefore(end))
                         .allMatch(other -> other.getValue().dated().minus(ttl(other.getKey())).isAfter(time));
     }
 
     private Duration ttl(SessionId session) {
         return ttls.getOrDefault(session, Duration.ZERO);
-    }
-
-    boolean hadTurnedOff(SessionId session, Instant time) {
-        return offAt.getOrDefault(session, Instant.MAX).isBefore(time);
-    }
-
-    boolean wasRefused(SessionId session, Instant time) {
-        return refusedAt.getOrDefault(session, Instant.MAX).isBefore(time);
     }
 
     int failures(Instant firing) {
