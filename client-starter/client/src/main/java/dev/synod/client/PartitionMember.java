@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -147,7 +148,8 @@ final class PartitionMember implements Partitions.Membership {
         synchronized (this) {
             session = claims.map(mine -> mine.session().session());
         }
-        var request = new KeyFiringsRequest(session, Optional.of(schedule), Optional.of(new ArrayList<>(reports)));
+        List<@Nullable KeyReport> body = new ArrayList<@Nullable KeyReport>(reports);
+        var request = new KeyFiringsRequest(session, Optional.of(schedule), Optional.of(body));
         return context.client().reportKeys(group, method, request);
     }
 
