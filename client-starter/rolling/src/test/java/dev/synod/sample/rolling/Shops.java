@@ -65,7 +65,7 @@ final class Shops implements AutoCloseable {
                     "--synod.cluster.id=rolling",
                     "--synod.cluster.members=" + members,
                     "--synod.peer.port=" + ports[i]));
-            if (nodes == 1 && program.equals(SERVER)) { // release 0.1.0 does not know the setting
+            if (nodes == 1) {
                 words.add("--synod.cluster.alone=true");
             }
             coordinators.add(
