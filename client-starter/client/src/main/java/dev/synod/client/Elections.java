@@ -16,6 +16,14 @@ public interface Elections {
     Candidacy stand(String election);
 
     /**
+     * As {@link #stand}, but behind all candidates that stand in that way. If one of them comes while this process
+     * leads, it gives the lead up within half a minute. An implementation without an order of candidates just stands.
+     */
+    default Candidacy standBack(String election) {
+        return stand(election);
+    }
+
+    /**
      * Calls the listener for each existing and future candidacy of this process. An application's own implementation
      * may not support this; then the listener is never called.
      */

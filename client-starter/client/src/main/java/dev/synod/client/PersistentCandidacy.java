@@ -37,6 +37,9 @@ final class PersistentCandidacy implements Elections.Candidacy {
     /** Its name in the cluster. */
     private final String election;
 
+    /** Present if this process gives way to candidates with a higher one. */
+    private final Optional<Integer> priority;
+
     private final Context context;
     private final SerialExecutor losses;
     private final SerialExecutor grants;
@@ -56,7 +59,8 @@ final class PersistentCandidacy implements Elections.Candidacy {
     private volatile Optional<Heard> heard = Optional.empty();
     private final List<Runnable> undecided = new ArrayList<>();
 
-    PersistentCandidacy(String written, Context context) {
+    PersistentCandidacy(String written, Optional<Integer> priority, Context context) {
+        this.priority = priority;
         this.written = written;
         election = context.names.naming().election(written);
         this.context = context;
@@ -193,10 +197,15 @@ final class PersistentCandidacy implements Elections.Candidacy {
 
     @Override
     public void withdraw() {
+        isWithdrawn = true;
+        leave();
+    }
+
+    /** Ends the present candidate. */
+    private void leave() {
         Optional<Attempt> last;
         Optional<Lead> used;
         synchronized (this) {
-            isWithdrawn = true;
             last = attempt;
             attempt = Optional.empty();
             heard = Optional.empty();
@@ -285,7 +294,7 @@ final class PersistentCandidacy implements Elections.Candidacy {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(context.value),
-                    Optional.empty());
+                    priority);
             if (isCurrent(mine)) {
                 context.names.useElection(mine.active, written);
                 stand(mine, request);
@@ -295,6 +304,10 @@ final class PersistentCandidacy implements Elections.Candidacy {
             while (stands && isCurrent(mine)) {
                 var now = context.client.election(election, position, position == 0 ? Duration.ZERO : context.poll);
                 hear(mine, now);
+                if (isInTheWay(mine, now)) {
+                    leave();
+                    context.executor.execute(this::standIn);
+                }
                 // An election without a leader so far has position 0. Position 1 makes the next request wait for a
                 // change.
                 position = Math.max(1, now.position());
@@ -316,6 +329,13 @@ final class PersistentCandidacy implements Elections.Candidacy {
                 afterwards(mine);
             }
         }
+    }
+
+    private boolean isInTheWay(Attempt mine, Election now) {
+        return priority.isPresent()
+                && isCurrent(mine)
+                && now.leader().filter(leader -> leader.candidate().equals(mine.candidate)).isPresent()
+                && now.candidates().stream().anyMatch(other -> other.priority() > priority.get());
     }
 
     /** Without the exceptions of other libraries, whose messages may contain secrets. */

@@ -1,9 +1,11 @@
 package dev.synod.client;
 
+import dev.synod.client.Elections.Candidacy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -56,12 +58,21 @@ public final class SessionElections implements Elections {
     }
 
     @Override
-    public synchronized Candidacy stand(String election) {
+    public Candidacy stand(String election) {
+        return stand(election, Optional.empty());
+    }
+
+    @Override
+    public Candidacy standBack(String election) {
+        return stand(election, Optional.of(-1));
+    }
+
+    private synchronized Candidacy stand(String election, Optional<Integer> priority) {
         var before = candidacies.get(election);
         if (before != null) {
             return before;
         }
-        var candidacy = new PersistentCandidacy(election, context);
+        var candidacy = new PersistentCandidacy(election, priority, context);
         candidacies.put(election, candidacy);
         candidacy.begin();
         listeners.forEach(listener -> listener.accept(candidacy));

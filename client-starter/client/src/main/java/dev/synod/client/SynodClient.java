@@ -173,11 +173,6 @@ public interface SynodClient {
 
     Relation relation(String event, String other);
 
-    /** Returns the feature level of the cluster; empty if no node tells it. */
-    default Optional<Integer> level() {
-        return Optional.empty();
-    }
-
     /**
      * Tells the listener where the cluster began that gave a successful answer, before the request returns. That is how
      * a process notices a restore or a new cluster. A client that wraps another one must pass this on.

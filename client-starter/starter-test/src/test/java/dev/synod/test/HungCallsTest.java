@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.api.AbortRequest;
 import dev.synod.api.AbortedCalls;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
@@ -151,6 +153,22 @@ class HungCallsTest {
     }
 
     @Test
+    void aRunWithoutATransactionThatReturnsAfterItsTimeoutHasFailed() {
+        hang("batch");
+        town.starts("a", Batch.class);
+        town.advance(ofSeconds(95));
+
+        end("batch");
+
+        assertThat(run().state()).isEqualTo(Run.State.failed);
+    }
+
+    @Test
+    void aTimeoutOfWorkInOtherThreadsIsRefused() {
+        assertThatThrownBy(() -> town.starts("a", Elsewhere.class)).hasStackTraceContaining("but returns a future");
+    }
+
+    @Test
     void aPublisherIsCancelled() {
         town.starts("a", Publishing.class);
 
@@ -222,6 +240,33 @@ class HungCallsTest {
     }
 
     static class Nothing {}
+
+    @Import(Town.VirtualScheduling.class)
+    @Transactional
+    static class Batch {
+
+        private final Timers timers;
+
+        Batch(Timers timers) {
+            this.timers = timers;
+        }
+
+        @Scheduled(cron = "0 1 0 * * *", zone = "UTC")
+        @OncePerCluster(value = "settle", timeout = "30s")
+        @Transactional(propagation = Propagation.NOT_SUPPORTED)
+        public void settle() {
+            work("batch", timers);
+        }
+    }
+
+    static class Elsewhere {
+
+        @Scheduled(cron = "0 1 0 * * *")
+        @OncePerCluster(value = "settle", timeout = "30s")
+        public CompletableFuture<String> settle() {
+            return new CompletableFuture<>();
+        }
+    }
 
     @Import({Settlement.class, Town.VirtualScheduling.class})
     static class Settling {}

@@ -4,13 +4,17 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.api.StartRunRequest;
+import dev.synod.client.Timers;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.OncePerCluster;
 import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.CurrentLease;
+import java.lang.reflect.Method;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,8 +22,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
  * One jar has a web role and a worker role. Does the work go to the instances that schedule it, whichever comes first?
@@ -106,6 +113,58 @@ class InstanceRolesTest {
     }
 
     @Test
+    void aWebInstanceThatSchedulesOnlyAPollerLeadsUntilTheWorkerComes() {
+        town.starts("web", WithPoller.class, "cron=-");
+        town.advance(ofSeconds(5));
+        assertThat(CALLS).containsExactly("poll web");
+
+        town.starts("worker", WithPoller.class);
+        town.advance(ofSeconds(60));
+
+        assertThat(CALLS).contains("report worker", "poll worker");
+    }
+
+    @Test
+    void anOutageOfTheWorkersBesideAWebInstanceWithoutTheScheduleIsMadeUp() {
+        startWeb(true);
+        town.advance(ofSeconds(1));
+        var worker = town.starts("worker", Scheduling.class);
+        town.advance(ofSeconds(70));
+        worker.close();
+        town.advance(ofSeconds(180));
+
+        town.starts("next", Scheduling.class);
+
+        assertThat(CALLS).filteredOn("settle next"::equals).hasSize(3);
+    }
+
+    @Test
+    void theFiringsOfADeploymentThatTurnsTheScheduleOffAreNotMadeUp() {
+        var before = town.starts("before", Scheduling.class);
+        town.advance(ofSeconds(70));
+        var off = startWeb(true);
+        town.advance(ofSeconds(5));
+        before.close();
+        town.advance(ofSeconds(180));
+
+        town.starts("next", Scheduling.class);
+        off.close();
+        town.advance(ofSeconds(5));
+
+        assertThat(CALLS).doesNotContain("settle next", "both next", "report next");
+    }
+
+    @Test
+    void aTaskThatAnAgentHasWrappedIsRunAsAnyOther() {
+        town.starts("a", Traced.class).close();
+        town.advance(ofSeconds(150));
+
+        town.starts("b", Traced.class);
+
+        assertThat(CALLS).filteredOn("settle b"::equals).hasSize(2);
+    }
+
+    @Test
     void anElectionWithoutAScheduledMethodHasAllInstances() {
         startWeb(false);
 
@@ -117,6 +176,42 @@ class InstanceRolesTest {
 
     @Import({Work.class, Town.VirtualScheduling.class})
     static class Scheduling {}
+
+    @Import(Scheduling.class)
+    static class WithPoller {
+
+        private final String process;
+
+        WithPoller(@Value("${synod.client.process}") String process) {
+            this.process = process;
+        }
+
+        @Scheduled(fixedDelay = 20_000)
+        @LeaderOnly("boss")
+        public void poll() {
+            CALLS.add("poll " + process);
+        }
+    }
+
+    /** Wraps each task, as the agents of OpenTelemetry and Datadog do. */
+    @Import(Work.class)
+    static class Traced {
+
+        @Bean
+        static ScheduledAnnotationBeanPostProcessor scheduling() {
+            return new ScheduledAnnotationBeanPostProcessor() {
+                @Override
+                protected Runnable createRunnable(Object target, Method method, @Nullable String qualifier) {
+                    return super.createRunnable(target, method, qualifier)::run;
+                }
+            };
+        }
+
+        @Bean
+        TaskScheduler taskScheduler(Timers timers, Clock clock) {
+            return new VirtualScheduler(timers, clock);
+        }
+    }
 
     static class Work {
 

@@ -105,17 +105,12 @@ class JobsInCodeTest {
     }
 
     @Test
-    void aJobIsReplacedAndCancelled() {
+    void aJobIsReplaced() {
         var jobs = start("a", HOURLY).bean(Jobs.class);
         jobs.schedule(JobDefinition.cron("report", "0 0 */2 * * *", ZoneOffset.UTC), this::note);
         town.advance(ofHours(3));
 
-        assertThat(jobs.cancel("report")).isTrue();
-        town.advance(ofHours(3));
-
         assertThat(firings).containsExactly(hour(2));
-        assertThat(jobs.cancel("report")).isFalse();
-        assertThatThrownBy(() -> jobs.runNow("report")).hasMessageContaining("has no job report");
     }
 
     @Test
@@ -125,6 +120,7 @@ class JobsInCodeTest {
         Map.of(
                         HOURLY.catchUp("sometimes"), "The job report has catchUp = 'sometimes'",
                         HOURLY.retries(-1), "has retries = -1",
+                        JobDefinition.cron("report", "-", ZoneOffset.UTC), "synod pause report",
                         JobDefinition.cron("report", "0 0 * * *", ZoneOffset.UTC), "6 fields",
                         JobDefinition.fixedRate("report", Duration.ZERO), "a rate is from 1ms",
                         JobDefinition.fixedRate("my report", ofHours(1)), "no name for a job",
@@ -148,7 +144,7 @@ class JobsInCodeTest {
         town.advance(Duration.between(MIDNIGHT, begin));
         start("a", JobDefinition.cron("report", "0 30 2 * * *", ZoneId.of("Europe/Berlin")).catchUp("3d"));
 
-        town.advance(ofHours(48));
+        town.advance(Duration.ofDays(2));
 
         assertThat(firings).containsExactly(night, next);
         assertThat(town.operator().firings("report", Optional.empty(), 10).firings())

@@ -118,6 +118,26 @@ class SpringSchedulerTest {
         }
     }
 
+    /** With a limit of one, the call that ends must not wait for the next one's turn. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noCallFindsTheTenantOfAnother(boolean isVirtual) throws Exception {
+        with(
+                Forgetful.class,
+                (story, application) -> {
+                    story.awaitThree("north finds null", "south finds null");
+
+                    assertThat(story.events).hasSize(2);
+                },
+                "spring.threads.virtual.enabled=" + isVirtual,
+                "spring.task.scheduling.simple.concurrency-limit=1");
+    }
+
+    @Test
+    void runsThatWaitInTheirOwnSchedulerKeepNoOtherJobWaiting() throws Exception {
+        with(Queued.class, (story, application) -> story.awaitThree("free"), "synod.client.scheduling.concurrency=1");
+    }
+
     @Test
     void aMethodThatNamesItsSchedulerRunsThere() throws Exception {
         with(Named.class, (story, application) -> story.awaitThree("reports-1"));
@@ -307,6 +327,44 @@ class SpringSchedulerTest {
             ThreadPoolTaskScheduler reports() {
                 return new ThreadPoolTaskScheduler();
             }
+        }
+    }
+
+    static class Forgetful {
+
+        private final Story story;
+
+        Forgetful(Story story) {
+            this.story = story;
+        }
+
+        @Scheduled(fixedDelay = 20)
+        @Partitioned(name = "tenants", keys = {"north", "south"})
+        public void importOrders() {
+            story.note(CurrentLease.partition().key() + " finds " + TENANT.get());
+            TENANT.set(CurrentLease.partition().key());
+        }
+    }
+
+    @Import(Named.Schedulers.class)
+    static class Queued {
+
+        private final Story story;
+
+        Queued(Story story) {
+            this.story = story;
+        }
+
+        @Scheduled(fixedRate = 1_000, scheduler = "reports")
+        @OncePerCluster("long")
+        public void longJob() throws InterruptedException {
+            story.block();
+        }
+
+        @Scheduled(fixedRate = 20, initialDelay = 50)
+        @OncePerCluster("free")
+        public void free() {
+            story.note("free");
         }
     }
 

@@ -23,16 +23,10 @@ public interface Jobs {
      * to run the job, at any time. It needs no {@code @EnableScheduling}. A second call with the same name replaces the
      * job. {@code CurrentLease.run()} has the firing, and {@link Fenced} methods that the work calls get its token.
      *
-     * @throws IllegalArgumentException if the name, the schedule or a rule is wrong, or if a method has this job
+     * @throws IllegalArgumentException if the name, the schedule or a rule is wrong, if a method has this job, or if
+     *     {@code -} is to replace a schedule: pause the job instead
      */
     void schedule(JobDefinition job, Runnable work);
-
-    /**
-     * Removes a job that {@link #schedule} has declared from this instance. A run that has begun goes on.
-     *
-     * @return false if there is no such job
-     */
-    boolean cancel(String job);
 
     /**
      * Runs a job of this application now, in this process, as a run of its own. Its firing is the current time. Returns

@@ -3,7 +3,6 @@ package dev.synod.client.rest;
 import dev.synod.api.Candidate;
 import dev.synod.api.CandidateRequest;
 import dev.synod.api.ClaimRequest;
-import dev.synod.api.Cluster;
 import dev.synod.api.DueRuns;
 import dev.synod.api.DurationText;
 import dev.synod.api.Election;
@@ -230,15 +229,6 @@ public final class RestSynodClient implements SynodClient, AutoCloseable {
     public PartitionGroup partitions(String group, String version, Duration wait) {
         var path = "/v1/partitions/{group}?afterVersion={version}&wait={wait}";
         return json.read(poll(path, wait, group, version), PartitionGroup.class);
-    }
-
-    @Override
-    public Optional<Integer> level() {
-        try {
-            return Optional.of(json.read(get("/v1/cluster"), Cluster.class).level());
-        } catch (SynodException awayOrForbidden) {
-            return Optional.empty();
-        }
     }
 
     @Override

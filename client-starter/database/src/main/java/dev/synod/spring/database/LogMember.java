@@ -12,9 +12,7 @@ import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.DatabaseMode;
 import dev.synod.spring.boot.InvalidSettingException;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,17 +94,6 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
     @Override
     public void serve(SessionKeeper keeper) {
         session = Optional.of(keeper);
-    }
-
-    @Override
-    public Optional<String> levelObstacle(Duration wait) {
-        return loop.map(ReplicaLoop::replica).filter(replica -> !isSealed).flatMap(replica -> {
-            var before = replica.standing();
-            if (before.levelObstacle().isPresent()) {
-                replica.raised().completeOnTimeout(before, wait.toMillis(), TimeUnit.MILLISECONDS).join();
-            }
-            return replica.standing().levelObstacle();
-        });
     }
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.spring.boot.InvalidSettingException;
-import dev.synod.spring.boot.LevelCheck;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,25 +30,16 @@ class LogSettingsTest {
     }
 
     @Test
-    void atLevel12TheStartSaysSoAndRefusesWhatNeeds13UntilTheSettingRaisesIt(CapturedOutput output) {
+    void atLevel12TheStartSaysSoUntilTheSettingRaisesIt(CapturedOutput output) {
         var url = Databases.postgres();
         Branch.start(url, List.of(), "synod.client.database.level=12").close();
         assertThat(output).containsOnlyOnce("synod.client.database.level=13");
 
-        assertThatThrownBy(() -> Branch.start(url, List.of(Needy.class)))
-                .rootCause()
-                .hasMessage("the test needs feature level 13")
-                .extracting("remedy")
-                .asString()
-                .contains("has feature level 12", "synod.client.database.level=13");
+        Branch.start(url, List.of()).close();
+        assertThat(Databases.level(url)).isEqualTo(12);
 
-        Branch.start(url, List.of(Needy.class), "synod.client.database.level=13").close();
-    }
-
-    static class Needy {
-
-        Needy(LevelCheck level) {
-            level.require("the test");
+        try (var raising = Branch.start(url, List.of(), "synod.client.database.level=13")) {
+            Eventually.holds("the log is raised", () -> raising.context().isActive() && Databases.level(url) == 13);
         }
     }
 

@@ -41,7 +41,6 @@ class JobExamplesTest {
         var nightly = JobDefinition.cron("settlement", cron, ZoneOffset.UTC).catchUp("3d").retries(5);
         jobs.schedule(nightly, () -> settle(CurrentLease.run().firing()));
         synod.advance(Duration.ofMinutes(1));
-        jobs.cancel("settlement");
 
         assertThat(settled).containsExactly(next);
     }

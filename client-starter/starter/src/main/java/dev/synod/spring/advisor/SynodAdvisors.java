@@ -71,7 +71,9 @@ public final class SynodAdvisors {
         registry = new ElectionRegistry(ports.elections());
         partitions = new PartitionRegistry(texts);
         var threads = running.counting(ports.threads()); // they also run what depends on a stage
-        runner = new Runner(new Runner.Ports(ports.runs(), ports.timers(), ports.clock(), ports.threads()), texts);
+        runner = new Runner(
+                new Runner.Ports(ports.runs(), ports.timers(), ports.clock(), ports.threads(), ports.newThreads()),
+                texts);
         var ofJobs = new JobContext(runner, ports.session(), running, threads);
         jobs = new OncePerClusterGuardFactory(ofJobs);
         leaderJobs = new LeaderJobs(new LeaderOnlyGuardFactory(registry, texts), jobs, ofJobs);
@@ -98,6 +100,7 @@ public final class SynodAdvisors {
      *
      * @param clock tells when a firing is due
      * @param threads for work that waits for Synod without a calling thread
+     * @param newThreads for the calls of scheduled methods
      */
     public record Ports(
             Supplier<Elections> elections,
@@ -108,7 +111,8 @@ public final class SynodAdvisors {
             Supplier<SynodSession> session,
             Supplier<Timers> timers,
             Clock clock,
-            Executor threads) {}
+            Executor threads,
+            Executor newThreads) {}
 
     public DefaultPointcutAdvisor leaderOnly() {
         return advisor(LeaderOnly.class, ORDER);

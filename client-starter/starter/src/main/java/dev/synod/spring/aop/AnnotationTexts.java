@@ -65,7 +65,7 @@ public final class AnnotationTexts {
         return constant(text, MisusedAnnotationException.named(method));
     }
 
-    /** @param annotated for the message */
+    /** The same for what has no method, such as a job in code. */
     public String constant(String text, String annotated) {
         return resolved(text, annotated, this::constant);
     }
@@ -129,7 +129,7 @@ public final class AnnotationTexts {
         return duration(attribute, text, MisusedAnnotationException.named(method));
     }
 
-    /** @param annotated for the message */
+    /** The same for what has no method. */
     public Duration duration(String attribute, String text, String annotated) {
         var resolved = constant(text, annotated).strip();
         if (SettingValues.lacksUnit(resolved)) {

@@ -1,6 +1,7 @@
 package dev.synod.spring.boot;
 
 import dev.synod.client.DaemonExecutor;
+import dev.synod.client.Daemons;
 import dev.synod.client.Timers;
 import java.util.concurrent.Executor;
 
@@ -8,27 +9,35 @@ import java.util.concurrent.Executor;
 public final class ClientExecutors implements AutoCloseable {
 
     private final Executor executor;
+    private final Executor newThreads;
     private final Runnable end;
     private volatile Executor closing = Runnable::run;
 
-    private ClientExecutors(Executor executor, Runnable end) {
+    private ClientExecutors(Executor executor, Executor newThreads, Runnable end) {
         this.executor = executor;
+        this.newThreads = newThreads;
         this.end = end;
     }
 
     /** Daemon threads, one for each concurrent request. */
     static ClientExecutors daemons(Timers timers) {
         var executor = new DaemonExecutor(timers);
-        return new ClientExecutors(executor, executor::close);
+        var calls = Daemons.numbered("synod-call");
+        return new ClientExecutors(executor, task -> calls.newThread(task).start(), executor::close);
     }
 
     /** Uses another executor and does not close it. Requests block, so it needs a thread for each. */
     public static ClientExecutors of(Executor executor) {
-        return new ClientExecutors(executor, () -> {});
+        return new ClientExecutors(executor, executor, () -> {});
     }
 
     public Executor executor() {
         return executor;
+    }
+
+    /** For the calls of scheduled methods, which must find nothing that an earlier task has left in its thread. */
+    Executor newThreads() {
+        return newThreads;
     }
 
     /** Lets {@code later} decide when a {@link #close} takes effect. */

@@ -2,8 +2,6 @@ package dev.synod.spring.boot;
 
 import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodClient;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What synod-spring-boot-starter-database gives the starter, which does not depend on it. Not for applications. */
@@ -22,10 +20,4 @@ public interface DatabaseMode {
 
     /** Names the session that must end if the database loses commits, and whose running work delays the close. */
     void serve(SessionKeeper keeper);
-
-    /**
-     * Returns why the log lacks the newest feature level, and the remedy. Empty if it has that level, or has not been
-     * read. If a setting asks for the level, this waits at most so long for the raise.
-     */
-    Optional<String> levelObstacle(Duration wait);
 }

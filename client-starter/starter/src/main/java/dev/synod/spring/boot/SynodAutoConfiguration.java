@@ -79,7 +79,8 @@ public final class SynodAutoConfiguration {
                     SingletonSupplier.of(beans.getBeanProvider(SynodSession.class)::getObject),
                     SingletonSupplier.of(beans.getBeanProvider(Timers.class)::getObject),
                     clock(beans),
-                    task -> beans.getBean(ClientExecutors.class).executor().execute(task));
+                    task -> beans.getBean(ClientExecutors.class).executor().execute(task),
+                    task -> beans.getBean(ClientExecutors.class).newThreads().execute(task));
             return new SynodAdvisors(ports, new AnnotationTexts(beans));
         }
 

@@ -33,7 +33,6 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -213,18 +212,6 @@ class SynodClientConfiguration {
     NamesLifecycle synodNamesLifecycle(
             SessionNames names, SynodAdvisors advice, ObjectProvider<ElectionUser> others, SynodProperties settings) {
         return new NamesLifecycle(names, advice, others, settings.start());
-    }
-
-    @Bean
-    LevelCheck synodLevelCheck(SynodClient client, ObjectProvider<DatabaseMode> database, SynodProperties settings) {
-        // The session of an instance that was killed holds up the raise for a TTL.
-        var wait = settings.ttl().plus(settings.startTimeout());
-        return new LevelCheck(() -> Optional.ofNullable(database.getIfAvailable())
-                .flatMap(log -> log.levelObstacle(wait))
-                .or(() -> client.level()
-                        .filter(level -> level < LevelCheck.NEEDED)
-                        .map(level -> "The cluster has feature level " + level + ". Upgrade all its nodes, and then run"
-                                + " synod upgrade --finish.")));
     }
 
     @Bean

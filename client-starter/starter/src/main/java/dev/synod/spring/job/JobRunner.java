@@ -27,11 +27,6 @@ public final class JobRunner implements Jobs {
     }
 
     @Override
-    public boolean cancel(String job) {
-        return jobs.cancel(job);
-    }
-
-    @Override
     public void runNow(String job) {
         named(job).runNow();
     }

@@ -21,7 +21,6 @@ import dev.synod.spring.schedule.ScheduledWork;
 import dev.synod.spring.schedule.Trigger;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,9 +43,6 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
     private final JobContext context;
     private final AnnotationTexts texts;
     private final Map<String, ScheduledJob> byName = new ConcurrentSkipListMap<>();
-
-    /** What removes each job that is declared in code. Guarded by itself. */
-    private final Map<String, Runnable> inCode = new HashMap<>();
 
     public OncePerClusterGuardFactory(JobContext context) {
         this.context = context;
@@ -145,12 +141,21 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         proxy.setTarget((Runnable) work::run); // the same object may serve several jobs
         var trigger = wanted.rate().<Trigger>map(rate -> new Trigger.FixedRate(Duration.ZERO, rate))
                 .or(() -> job.definition().schedule().map(any -> new Trigger.Cron()));
-        synchronized (inCode) {
-            if (!cancel(job.name()) && byName.containsKey(job.name())) {
-                throw new IllegalArgumentException("an annotated method has the job " + job.name() + " already");
-            }
+        synchronized (byName) {
+            job(job.name()).ifPresent(before -> requireReplaceable(before, job));
             byName.put(job.name(), job);
-            inCode.put(job.name(), context.runner().schedule(job, proxy.getProxy(), trigger));
+            context.runner().schedule(job, proxy.getProxy(), trigger);
+        }
+    }
+
+    /** A session cannot take its schedule back. The cluster would count the firings as missed, and make them up. */
+    private static void requireReplaceable(ScheduledJob before, ScheduledJob next) {
+        if (!before.method().equals(RUN)) {
+            throw new IllegalArgumentException("an annotated method has the job " + next.name() + " already");
+        }
+        if (before.definition().schedule().isPresent() && next.definition().schedule().isEmpty()) {
+            throw new IllegalArgumentException("the job " + next.name() + " has a schedule in this instance, and only a"
+                    + " new start turns that off. To stop it now in all instances: synod pause " + next.name());
         }
     }
 
@@ -175,18 +180,6 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
                     context);
         } catch (MisusedAnnotationException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
-        }
-    }
-
-    /** See {@link dev.synod.spring.Jobs#cancel}. */
-    boolean cancel(String name) {
-        synchronized (inCode) {
-            var remove = inCode.remove(name);
-            if (remove != null) {
-                byName.remove(name);
-                remove.run();
-            }
-            return remove != null;
         }
     }
 }

@@ -97,6 +97,7 @@ final class ScheduledJob extends ScheduledWork {
         waiting = new WaitingFirings(this, context);
         repeatedTimes = new RepeatedTimes(claims, context);
         definition.election().ifPresent(election -> election.serve(this::isScheduled, waiting::askAgain));
+        definition.election().filter(any -> definition.schedule().isEmpty()).ifPresent(ElectionParticipation::defer);
     }
 
     Definition definition() {
@@ -184,7 +185,8 @@ final class ScheduledJob extends ScheduledWork {
     /** Calls the method for a firing when it is its turn. The call does nothing if another instance gets the run. */
     Offer offer(Instant firing, Basis basis, Cause cause) {
         var offer = new Offer(firing, basis, cause);
-        Runnable begin = () -> runner().runs().admit(offer.order, () -> submit(offer.order));
+        Runnable call = () -> submit(offer.order);
+        Runnable begin = namesScheduler() ? call : () -> runner().runs().admit(offer.order, call);
         if (definition.rules().overlap()) {
             begin.run();
         } else {

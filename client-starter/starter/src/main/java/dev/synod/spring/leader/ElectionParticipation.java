@@ -72,6 +72,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
 
     private volatile boolean hasScheduledMethod;
     private volatile boolean staysOut;
+    private volatile boolean defers;
 
     /** Whether the application is ready, and has not begun to shut down. */
     private boolean isReady;
@@ -118,6 +119,11 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public void serve(BooleanSupplier isScheduled, Runnable onGranted) {
         scheduled.add(isScheduled);
         listeners.add(onGranted);
+    }
+
+    /** Notes that a method is turned off here. This process then leads only while no other has them all. */
+    public void defer() {
+        defers = true;
     }
 
     /** Whether this process is no candidate because it schedules none of the election's scheduled methods. */
@@ -183,7 +189,7 @@ public final class ElectionParticipation implements LeaseSource, DrainedLead {
     public synchronized void begin() {
         var before = open;
         if (candidacy == null) {
-            var entered = elections.get().stand(election);
+            var entered = defers ? elections.get().standBack(election) : elections.get().stand(election);
             entered.keepLeadWhile(() -> !running.areOver());
             entered.onGranted(this::watch);
             entered.onGranted(lead -> {

@@ -23,16 +23,19 @@ final class BeanCall {
 
     private final Method method;
     private final Object bean;
-    private final Class<?> target;
     private final CallEnd end;
     private final boolean isAsync;
 
     BeanCall(Method method, Object bean) {
         this.method = method;
         this.bean = bean;
-        target = AopProxyUtils.ultimateTargetClass(bean);
+        var target = AopProxyUtils.ultimateTargetClass(bean);
         end = CallEnd.of(method, target);
-        isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        isAsync = isAsync(method, target);
+    }
+
+    static boolean isAsync(Method method, Class<?> target) {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(target, Async.class);
     }
 

@@ -18,15 +18,14 @@ import org.springframework.util.ErrorHandler;
  * <p>Spring's pool often has one thread. So its calls get threads of the starter, with the pool's decorator and error
  * handler. Any other scheduler makes the calls itself: the method names it, or nobody knows what it does to them.
  *
- * @param executor passes the exception of a task to an error handler
+ * @param executor is called in a new thread, and may block. It runs the task there or hands it to the scheduler, and
+ *     passes its exception to an error handler
  * @param pool the pool of Spring in whose place the calls run, and whose rules for a shutdown they follow
  */
 record CallThreads(Executor executor, Optional<ThreadPoolTaskScheduler> pool) {
 
     /** For an application that does not use Spring's scheduling. */
-    static CallThreads of(Executor threads) {
-        return new CallThreads(task -> threads.execute(handled(task, null)), Optional.empty());
-    }
+    static final CallThreads PLAIN = new CallThreads(task -> handled(task, null).run(), Optional.empty());
 
     /** For a method that names its scheduler. */
     static CallThreads on(TaskScheduler scheduler) {
@@ -38,7 +37,7 @@ record CallThreads(Executor executor, Optional<ThreadPoolTaskScheduler> pool) {
     }
 
     /** For the other methods. */
-    static CallThreads inPlaceOf(TaskScheduler scheduler, Executor threads) {
+    static CallThreads inPlaceOf(TaskScheduler scheduler) {
         if (scheduler instanceof SimpleAsyncTaskScheduler threadForEach) {
             return new CallThreads(
                     task -> {
@@ -53,7 +52,7 @@ record CallThreads(Executor executor, Optional<ThreadPoolTaskScheduler> pool) {
         var decorator = field(scheduler, "taskDecorator", TaskDecorator.class).orElse(task -> task);
         var errors = field(scheduler, "errorHandler", ErrorHandler.class).orElse(null);
         return new CallThreads(
-                task -> threads.execute(decorator.decorate(handled(task, errors))),
+                task -> decorator.decorate(handled(task, errors)).run(),
                 isPool ? Optional.of((ThreadPoolTaskScheduler) scheduler) : Optional.empty());
     }
 

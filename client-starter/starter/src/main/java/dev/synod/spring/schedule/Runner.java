@@ -47,7 +47,7 @@ public final class Runner {
     /** The triggers whose beans are not ready yet. Guarded by this. */
     private final List<SpringTask> early = new ArrayList<>();
 
-    private volatile CallThreads threads;
+    private volatile CallThreads threads = CallThreads.PLAIN;
     private volatile Supplier<@Nullable ObservationRegistry> observations = () -> null;
     private volatile Limit runs = Limit.of(Integer.MAX_VALUE);
     private volatile boolean isNeeded;
@@ -57,14 +57,15 @@ public final class Runner {
      * The beans that scheduled work uses. Each is looked up on first use.
      *
      * @param clock tells when a firing is due
-     * @param threads a thread for each task, which inherits nothing from its caller
+     * @param threads for requests to Synod
+     * @param newThreads a new thread for each task. A pool would pass the tenant of one call on to the next
      */
-    public record Ports(Supplier<Runs> runs, Supplier<Timers> timers, Clock clock, Executor threads) {}
+    public record Ports(
+            Supplier<Runs> runs, Supplier<Timers> timers, Clock clock, Executor threads, Executor newThreads) {}
 
     public Runner(Ports ports, AnnotationTexts texts) {
         this.ports = ports;
         this.texts = texts;
-        threads = CallThreads.of(ports.threads());
         watcher = new DueWatcher(ports, () -> byName);
     }
 
@@ -140,16 +141,12 @@ public final class Runner {
         changed(work);
     }
 
-    /** Schedules work that Spring does not know. Run the result to remove it. */
-    public synchronized Runnable schedule(ScheduledWork work, Object bean, Optional<Trigger> trigger) {
+    /** Schedules work that Spring does not know. It replaces the work of the same name. */
+    public synchronized void schedule(ScheduledWork work, Object bean, Optional<Trigger> trigger) {
+        Optional.ofNullable(byName.get(work.name())).ifPresent(before -> before.tickers().forEach(before::cancel));
         byMethod.put(new BeanMethod(Target.of(bean), work.method()), work);
-        var ticker = trigger.map(work::schedule);
+        trigger.ifPresent(work::schedule);
         calledOn(work, bean);
-        return () -> {
-            byName.remove(work.name(), work);
-            byMethod.values().remove(work);
-            ticker.ifPresent(work::cancel);
-        };
     }
 
     synchronized void schedule(SpringTask task) {

@@ -29,7 +29,11 @@ public final class Schedule {
                         new IllegalArgumentException(text + " is no schedule: a rate is from 1ms to 100 years"));
     }
 
-    /** @throws IllegalArgumentException if Spring cannot read the expression */
+    /**
+     * The firings of one expression.
+     *
+     * @throws IllegalArgumentException if Spring cannot read it
+     */
     public static Schedule cron(String expression, ZoneId zone) {
         var fields = CronExpression.parse(expression).toString().strip().replaceAll("\\s+", " ").replace('?', '*');
         var named = zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone.normalized().getId();

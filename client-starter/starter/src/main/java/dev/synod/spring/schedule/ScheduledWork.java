@@ -1,14 +1,19 @@
 package dev.synod.spring.schedule;
 
 import dev.synod.client.Runs;
+import dev.synod.spring.aop.CallEnd;
 import dev.synod.spring.aop.LeaseInvocation;
+import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.aop.ReturnKind;
 import dev.synod.spring.transaction.CommitGuard;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +28,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
@@ -35,8 +41,12 @@ public abstract class ScheduledWork {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledWork.class);
     private static final String ORDER = CallOrder.class.getName();
-    private static final List<String> TRANSACTIONAL =
-            List.of("org.springframework.transaction.annotation.Transactional", "jakarta.transaction.Transactional");
+    private static final Set<String> WITHOUT_TRANSACTION = Set.of("SUPPORTS", "NOT_SUPPORTED", "NEVER");
+
+    /** The annotations of transactions, each with its attribute for the propagation. */
+    private static final Map<String, String> PROPAGATIONS = Map.of(
+            "org.springframework.transaction.annotation.Transactional", "propagation",
+            "jakarta.transaction.Transactional", "value");
 
     private final Declaration declared;
     private final Runner runner;
@@ -67,10 +77,29 @@ public abstract class ScheduledWork {
     protected ScheduledWork(Declaration declared, Runner runner) {
         this.declared = declared;
         this.runner = runner;
-        boolean isTransactional = Stream.of(declared.method(), declared.type())
+        var returned = CallEnd.of(declared.method(), declared.type()).returned();
+        if (declared.timeout().isPresent()
+                && (returned == ReturnKind.STAGE || returned == ReturnKind.FUTURE)
+                && !BeanCall.isAsync(declared.method(), declared.type())) {
+            throw new MisusedAnnotationException(
+                    declared.method(),
+                    "has a timeout, but returns a future, whose work goes on in threads that Synod cannot interrupt",
+                    "Wait for the work in the method, or return a Mono.");
+        }
+        calls = new SupervisedCalls(declared.name(), declared.timeout(), isTransactional(declared), runner.ports());
+    }
+
+    /** Whether the method's own annotation, or else that of its class, gives it a transaction. */
+    private static boolean isTransactional(Declaration declared) {
+        return Stream.of(declared.method(), declared.type())
                 .map(element -> MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY))
-                .anyMatch(present -> TRANSACTIONAL.stream().anyMatch(present::isPresent));
-        calls = new SupervisedCalls(declared.name(), declared.timeout(), isTransactional, runner.ports());
+                .flatMap(present -> PROPAGATIONS.entrySet().stream()
+                        .flatMap(kind -> Stream.of(present.get(kind.getKey()))
+                                .filter(MergedAnnotation::isPresent)
+                                .flatMap(annotation -> annotation.getValue(kind.getValue()).stream())))
+                .findFirst()
+                .filter(propagation -> !WITHOUT_TRANSACTION.contains(propagation.toString()))
+                .isPresent();
     }
 
     /**
@@ -189,18 +218,32 @@ public abstract class ScheduledWork {
         var threads = task == null ? runner.threads() : task.threads().orElseGet(runner::threads);
         var ofSpring = Optional.ofNullable(task).flatMap(SpringTask::runnable);
         Runnable invocation = ofSpring.orElse(() -> requireBean().observe(runner.observations()));
+        Runnable handOver = () -> threads.executor().execute(() -> callUnlessStopped(order, invocation));
+        orEnd(order, () -> runner.ports().newThreads().execute(() -> orEnd(order, handOver)));
+    }
+
+    /** Without its end, the order would keep all later calls waiting. */
+    private void orEnd(CallOrder order, Runnable step) {
         try {
             if (runner.isRunning()) {
-                threads.executor().execute(() -> callUnlessStopped(order, invocation));
+                step.run();
             } else {
                 order.end();
             }
-        } catch (RuntimeException rejected) {
-            order.end();
-            LOG.atLevel(runner.isRunning() ? Level.ERROR : Level.DEBUG)
-                    .setCause(rejected)
-                    .log("{} of {} got no thread", order.what(), name());
+        } catch (RuntimeException | OutOfMemoryError failure) { // the JVM's error if it can start no thread
+            if (!order.over().isDone()) {
+                order.end();
+                LOG.atLevel(runner.isRunning() ? Level.ERROR : Level.DEBUG)
+                        .setCause(failure)
+                        .log("{} of {} could not be made", order.what(), name());
+            }
         }
+    }
+
+    /** Whether the method names a scheduler, which then decides how many calls run at once. */
+    protected final boolean namesScheduler() {
+        var task = spring;
+        return task != null && task.threads().isPresent();
     }
 
     private void callUnlessStopped(CallOrder order, Runnable invocation) {

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -42,7 +41,7 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
         }
         tasks = registrar;
         var usual = scheduler instanceof TaskSchedulerRouter ? schedulers.find() : scheduler;
-        runner.use(CallThreads.inPlaceOf(usual, runner.ports().threads()), registrar::getObservationRegistry);
+        runner.use(CallThreads.inPlaceOf(usual), registrar::getObservationRegistry);
         registrar.setTaskScheduler(new Interceptor(scheduler));
     }
 
@@ -128,7 +127,7 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
 
         /** Returns null if the task is not Synod's. */
         private @Nullable ScheduledFuture<?> take(Runnable task, Trigger trigger) {
-            var found = SpringTask.of(task, trigger, named(task));
+            var found = SpringTask.of(task, trigger, this::named);
             if (found.isPresent() && !hasThread.getAndSet(true)) {
                 // The scheduler's thread keeps an application without a web server running.
                 var unused = scheduler.schedule(() -> {}, getClock().instant());
@@ -138,10 +137,9 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
         }
 
         /** Spring follows the attribute {@code scheduler} unless a configurer has set one for all. */
-        private Supplier<Optional<CallThreads>> named(Runnable task) {
-            return () -> scheduler instanceof TaskSchedulerRouter
-                            && task instanceof SchedulingAwareRunnable aware
-                            && !runner.texts().constant(Objects.toString(aware.getQualifier(), "")).isEmpty()
+        private Optional<CallThreads> named(SchedulingAwareRunnable task) {
+            var name = runner.texts().constant(Objects.toString(task.getQualifier(), ""));
+            return scheduler instanceof TaskSchedulerRouter && !name.isEmpty()
                     ? Optional.of(CallThreads.on(schedulers.find(task)))
                     : Optional.empty();
         }

@@ -23,6 +23,9 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
     /** An instance declares its jobs when it has started. The deployment that turns one off has begun before. */
     private static final Duration STARTING = Duration.ofMinutes(1);
 
+    /** No deployment keeps old and new instances side by side for longer. */
+    private static final Duration DEPLOYING = Duration.ofMinutes(15);
+
     /** Returns the schedule of a job with these gaps too. */
     ScheduleView addTo(ScheduleView schedule, JobName job) {
         if (schedule.text().isEmpty()) {
@@ -60,10 +63,24 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
 
     private Stream<Gap> turnedOff(JobName job, ScheduleView stored) {
         return mark(JobMarks.turnedOff(job)).stream().flatMap(mark -> stored.gaps().stream()
-                .filter(gap -> gap.cause() == Cause.NO_INSTANCE)
+                .filter(gap -> gap.cause() == Cause.NO_INSTANCE && !isRole(mark, stored, gap))
                 .flatMap(gap -> lived(mark, gap.from(), gap.until()).stream()
                         .map(time -> new Gap(
                                 Cause.TURNED_OFF, later(gap.from(), time.from().minus(STARTING)), time.until()))));
+    }
+
+    /**
+     * Returns whether instances without the schedule lived beside those with it, as a web role beside a worker role.
+     * The gap is then an outage of the workers. In a deployment that turns a job off, they come last and briefly.
+     */
+    private static boolean isRole(ScheduleView mark, ScheduleView stored, Gap gap) {
+        Instant from = stored.gaps().stream()
+                .filter(other -> other.cause() == Cause.NO_INSTANCE && !other.until().isAfter(gap.from()))
+                .map(Gap::until)
+                .reduce(later(stored.since(), gap.from().minus(DEPLOYING)), MarkedGaps::later);
+        Instant until = later(from, gap.from().minus(STARTING));
+        return !mark.since().isAfter(from)
+                && mark.gaps().stream().noneMatch(away -> !away.from().isAfter(until) && away.until().isAfter(from));
     }
 
     /** Returns the newest firing that has had a run before this schedule came into force, and at least a time. */
