@@ -60,7 +60,7 @@ final class LogUpgrade {
         return wanted.orElse(log.level() == 0 ? FeatureLevel.NEWEST : log.level());
     }
 
-    boolean isWanted() {
+    private boolean isWanted() {
         return log.level() < goal();
     }
 

@@ -65,7 +65,6 @@ public final class Replica implements Coordinator {
     private final ReplicaRequests requests;
     private final CompletableFuture<ReplicaStatus> started = new CompletableFuture<>();
     private final CompletableFuture<ReplicaStatus> ended = new CompletableFuture<>();
-    private final CompletableFuture<ReplicaStatus> raised = new CompletableFuture<>();
     private volatile Optional<String> snapshotFailure = Optional.empty();
 
     public Replica(ReplicaSettings settings, Ports ports) {
@@ -110,9 +109,6 @@ public final class Replica implements Coordinator {
         if (reader.condition() != Condition.LOADING && !started.isDone()) {
             started.complete(standing());
         }
-        if (!raised.isDone() && reader.condition() != Condition.LOADING && !reader.upgrade().isWanted()) {
-            raised.complete(standing());
-        }
         if (reader.hasEnded()) {
             ended.complete(standing());
         }
@@ -147,11 +143,6 @@ public final class Replica implements Coordinator {
     /** Completes when the replica has loaded the state, or has first failed to. */
     public CompletableFuture<ReplicaStatus> started() {
         return started.copy();
-    }
-
-    /** Completes when the replica has loaded the state, and the log has the level that the settings ask for. */
-    public CompletableFuture<ReplicaStatus> raised() {
-        return raised.copy();
     }
 
     @Override

@@ -52,7 +52,8 @@ class LogUpgradeTest extends ReplicaFixture {
         assertThat(level(one)).isEqualTo(12);
         assertThat(one.replica().levelRemedy()).contains("has feature level 12", "synod.client.database.level=13");
 
-        done(start(settings.withLevel(13)).replica().raised());
+        start(settings.withLevel(13));
+        pass(Duration.ofSeconds(2));
 
         assertThat(renew(one, session)).isTrue();
         assertThat(holders(one)).containsExactly(held);

@@ -74,10 +74,7 @@ record MarkedGaps(RunTable runs, RunRequests requests) {
      * The gap is then an outage of the workers. In a deployment that turns a job off, they come last and briefly.
      */
     private static boolean isRole(ScheduleView mark, ScheduleView stored, Gap gap) {
-        Instant from = stored.gaps().stream()
-                .filter(other -> other.cause() == Cause.NO_INSTANCE && !other.until().isAfter(gap.from()))
-                .map(Gap::until)
-                .reduce(later(stored.since(), gap.from().minus(DEPLOYING)), MarkedGaps::later);
+        Instant from = later(stored.since(), gap.from().minus(DEPLOYING));
         Instant until = later(from, gap.from().minus(STARTING));
         return !mark.since().isAfter(from)
                 && mark.gaps().stream().noneMatch(away -> !away.from().isAfter(until) && away.until().isAfter(from));
