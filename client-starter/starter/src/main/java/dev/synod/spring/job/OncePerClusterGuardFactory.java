@@ -138,7 +138,7 @@ public final class OncePerClusterGuardFactory implements MethodGuardFactory {
         var job = created(wanted);
         var rules = rules(RUN, Runnable.class);
         var proxy = new ProxyFactory(Runnable.class, (MethodInterceptor) call -> job.call(call, rules));
-        proxy.setTarget((Runnable) work::run); // the same object may serve several jobs
+        proxy.setTarget((Runnable) () -> work.run()); // a target of its own: the same object may serve several jobs
         var trigger = wanted.rate().<Trigger>map(rate -> new Trigger.FixedRate(Duration.ZERO, rate))
                 .or(() -> job.definition().schedule().map(any -> new Trigger.Cron()));
         synchronized (byName) {
