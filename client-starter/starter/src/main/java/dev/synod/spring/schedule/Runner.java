@@ -161,7 +161,7 @@ public final class Runner {
                 .filter(entry -> task.isOf(entry.getKey()) && entry.getValue().hasBean())
                 .map(Map.Entry::getValue)
                 .filter(work -> task.runnable().isPresent() || lacks(work, task.trigger()))
-                .min(Comparator.comparing(work -> work.tickers().size()));
+                .min(Comparator.comparingInt(work -> work.tickers().size()));
         found.ifPresent(work -> work.schedule(task));
         return found.isPresent();
     }
