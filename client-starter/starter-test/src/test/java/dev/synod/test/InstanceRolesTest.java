@@ -1,5 +1,6 @@
 package dev.synod.test;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,7 +132,7 @@ class InstanceRolesTest {
         var worker = town.starts("worker", Scheduling.class);
         town.advance(ofSeconds(70));
         worker.close();
-        town.advance(ofSeconds(180));
+        town.advance(ofMinutes(3));
 
         town.starts("next", Scheduling.class);
 
@@ -145,7 +146,7 @@ class InstanceRolesTest {
         var off = startWeb(true);
         town.advance(ofSeconds(5));
         before.close();
-        town.advance(ofSeconds(180));
+        town.advance(ofMinutes(3));
 
         town.starts("next", Scheduling.class);
         off.close();
@@ -202,7 +203,8 @@ class InstanceRolesTest {
             return new ScheduledAnnotationBeanPostProcessor() {
                 @Override
                 protected Runnable createRunnable(Object target, Method method, @Nullable String qualifier) {
-                    return super.createRunnable(target, method, qualifier)::run;
+                    var call = super.createRunnable(target, method, qualifier);
+                    return () -> call.run();
                 }
             };
         }

@@ -45,7 +45,7 @@ public final class SpringScheduling implements SchedulingConfigurer, DisposableB
         registrar.setTaskScheduler(new Interceptor(scheduler));
     }
 
-    /** @throws IllegalStateException if another configurer has set a scheduler afterwards */
+    /** Stops the start if another configurer has set a scheduler afterwards. */
     public void requireInPlace() {
         var registrar = tasks;
         if (registrar != null && !(registrar.getScheduler() instanceof Interceptor)) {
