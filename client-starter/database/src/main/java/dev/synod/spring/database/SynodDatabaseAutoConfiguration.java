@@ -7,7 +7,7 @@ import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodConnectionDetails;
 import dev.synod.spring.boot.SynodProperties;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.TableSchema;
 import java.time.Duration;
 import java.util.Optional;
 import javax.sql.DataSource;

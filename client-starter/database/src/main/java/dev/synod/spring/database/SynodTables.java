@@ -5,17 +5,14 @@ import dev.synod.sharedlog.jdbc.JdbcLogStore;
 import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.InvalidSettingException;
-import dev.synod.spring.fence.TableInitializer;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.TableSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.Environment;
@@ -35,13 +32,9 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
     private static final List<String> MIGRATORS =
             List.of("org.flywaydb.core.Flyway", "liquibase.integration.spring.SpringLiquibase");
 
-    /** For each folder of scripts, the table by which its feature finds its schema. */
-    private static final Map<String, String> OF_FEATURES =
-            Map.of("fence", "synod_fence", "listener", "synod_cursor", "outbox", "synod_outbox");
-
     /** Returns the log. If the database does not answer yet, the tables are created when the log connects to it. */
     LogDatabase createAsAllowed(DatabaseKind kind) {
-        var mode = setting("database").or(() -> setting("fence"));
+        var mode = TableSet.modeOfAll(settings);
         boolean isAllowed = mode.isEmpty()
                 ? kind.isInProcess() || !hasMigrations()
                 : switch (mode.get()) {
@@ -75,11 +68,6 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
         }
     }
 
-    private Optional<DatabaseInitializationMode> setting(String feature) {
-        var name = "synod.client." + feature + ".initialize";
-        return Optional.ofNullable(Binder.get(settings).bind(name, DatabaseInitializationMode.class).orElse(null));
-    }
-
     private boolean hasMigrations() {
         var loader = SynodTables.class.getClassLoader();
         return MIGRATORS.stream()
@@ -100,7 +88,7 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
     /** The log comes last, so that the others exist if it does. */
     private void create(JdbcLogStore store) {
         try {
-            application.ifPresent(database -> OF_FEATURES.forEach((folder, table) -> create(database, folder, table)));
+            application.ifPresent(this::createOfFeatures);
             store.createTables();
         } catch (ScriptException | LogStoreException failed) {
             var why = String.valueOf(NestedExceptionUtils.getMostSpecificCause(failed).getMessage());
@@ -112,11 +100,11 @@ record SynodTables(LogDatabase log, Optional<DataSource> application, Environmen
         LOG.info("Synod's tables are in the database: synod_log and others whose names begin with synod_");
     }
 
-    private void create(DataSource database, String folder, String table) {
-        var own = setting(folder.equals("listener") ? "cursor" : folder);
-        if (!own.equals(Optional.of(DatabaseInitializationMode.NEVER))) {
-            var schema = TableSchema.of(table, database, settings);
-            new TableInitializer(database, schema, DatabaseInitializationMode.ALWAYS, folder).initializeDatabase();
+    private void createOfFeatures(DataSource database) {
+        for (var tables : TableSet.values()) {
+            if (!tables.ownMode(settings).equals(Optional.of(DatabaseInitializationMode.NEVER))) {
+                tables.initializer(database, settings, DatabaseInitializationMode.ALWAYS).initializeDatabase();
+            }
         }
     }
 }

@@ -7,8 +7,8 @@ import dev.synod.spring.fence.FenceFilter;
 import dev.synod.spring.fence.FenceGuard;
 import dev.synod.spring.fence.FenceGuards;
 import dev.synod.spring.fence.FencedInterceptor;
-import dev.synod.spring.fence.TableInitializer;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.jdbc.TableSet;
 import jakarta.servlet.Filter;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
@@ -27,7 +27,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
@@ -94,7 +93,7 @@ public final class SynodFenceAutoConfiguration {
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization
     FenceGuard synodFenceGuard(DataSource dataSource, Environment environment) {
-        return new FenceGuard(dataSource, TableSchema.of(FenceGuard.TABLE, dataSource, environment));
+        return new FenceGuard(dataSource, TableSet.FENCE.schema(dataSource, environment));
     }
 
     @Bean
@@ -102,10 +101,8 @@ public final class SynodFenceAutoConfiguration {
     @ConditionalOnMissingBean(name = "synodFenceTableInitializer")
     @Conditional(MayCreateTable.class)
     @Lazy(false)
-    TableInitializer synodFenceTableInitializer(
-            DataSource dataSource, SynodFenceProperties properties, Environment environment) {
-        var schema = TableSchema.of(FenceGuard.TABLE, dataSource, environment);
-        return new TableInitializer(dataSource, schema, properties.initialize(), "fence");
+    TableInitializer synodFenceTableInitializer(DataSource dataSource, Environment environment) {
+        return TableSet.FENCE.initializer(dataSource, environment);
     }
 
     /** Leaves a needless initializer out. */
@@ -113,9 +110,7 @@ public final class SynodFenceAutoConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
-            var binder = Binder.get(context.getEnvironment());
-            var mode = binder.bindOrCreate("synod.client.fence", SynodFenceProperties.class).initialize();
-            return TableInitializer.mayCreate(mode, context.getClassLoader());
+            return TableSet.FENCE.mayCreate(context.getEnvironment(), context.getClassLoader());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.synod.spring.fence;
 
+import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.transaction.CallerScope;
 import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.ListenerPhase;
@@ -16,10 +18,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -44,6 +44,7 @@ public final class FenceGuard {
 
     private final DataSource dataSource;
     private final TableSchema schema;
+    private final Table table;
     private final FiringRows firings;
     private final StoredTokens stored = new StoredTokens();
 
@@ -56,9 +57,8 @@ public final class FenceGuard {
 
     public FenceGuard(DataSource dataSource, TableSchema schema) {
         this.schema = schema;
-        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : dataSource;
+        table = new Table(dataSource, schema, TABLE);
+        this.dataSource = table.dataSource();
         firings = new FiringRows(this.dataSource, schema);
     }
 
@@ -294,27 +294,12 @@ public final class FenceGuard {
         return new FenceGuard(database).dataSource.equals(dataSource);
     }
 
-    /**
-     * Reads from the table of the guard rows.
-     *
-     * @throws InvalidDataAccessResourceUsageException if it does not exist
-     * @throws DataAccessResourceFailureException if the database does not answer
-     */
-    void requireTable() {
-        try (var connection = dataSource.getConnection()) {
-            new GuardRow(connection, schema, "synod", Long.MAX_VALUE).look();
-        } catch (SQLException failed) {
-            throw new DataAccessResourceFailureException("the database does not answer", failed);
-        }
+    Table table() {
+        return table;
     }
 
     FiringRows firings() {
         return firings;
-    }
-
-    /** The name of the schema in which it looks for its table. */
-    String schemaName() {
-        return schema.nameIn(dataSource);
     }
 
     private void inTransaction(Consumer<Connection> work) {

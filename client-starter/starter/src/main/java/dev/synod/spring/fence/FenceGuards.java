@@ -1,20 +1,17 @@
 package dev.synod.spring.fence;
 
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.jdbc.TableSchema;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
@@ -30,8 +27,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  * databases may have several {@link FenceGuard} beans.
  */
 public final class FenceGuards {
-
-    private static final Logger LOG = LoggerFactory.getLogger(FenceGuards.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final Map<Method, FenceGuard> byMethod = new ConcurrentHashMap<>();
@@ -58,19 +53,15 @@ public final class FenceGuards {
      * @throws MisusedAnnotationException if there is no guard, or no table
      */
     void check(Method method, Class<?> target) {
-        var guard = of(method, target);
-        try {
-            guard.requireTable();
-        } catch (InvalidDataAccessResourceUsageException missing) {
+        var table = of(method, target).table();
+        if (table.isMissing("name, token")) {
             throw new MisusedAnnotationException(
                     method,
                     "is @Fenced, but the database of its transactions has no usable table synod_fence in the schema "
-                            + guard.schemaName(),
+                            + table.schemaName(),
                     "Create the table with your migrations, or set synod.client.fence.initialize=always. If it is in"
                             + " another schema, set " + TableSchema.SETTING + ", or pass the schema to your own"
                             + " FenceGuard bean.");
-        } catch (DataAccessResourceFailureException unreachable) {
-            LOG.warn("the table synod_fence could not be checked: {}", unreachable.getMessage());
         }
     }
 

@@ -6,6 +6,8 @@ import dev.synod.spring.Partitioned;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.aop.FiringOfKey;
 import dev.synod.spring.aop.MisusedAnnotationException;
+import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.jdbc.TableSchema;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -16,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -37,14 +37,14 @@ final class FiringRows {
     private static final String ROW = " where job = ? and firing = ?";
 
     private final DataSource dataSource;
-    private final TableSchema schema;
+    private final Table definition;
     private final String table;
     private final JdbcTemplate jdbc;
 
     FiringRows(DataSource dataSource, TableSchema schema) {
         this.dataSource = dataSource;
-        this.schema = schema;
-        table = schema.qualify(TABLE);
+        definition = new Table(dataSource, schema, TABLE);
+        table = definition.qualified();
         jdbc = new JdbcTemplate(dataSource);
     }
 
@@ -83,20 +83,14 @@ final class FiringRows {
      * @throws MisusedAnnotationException if not
      */
     void check(Method method) {
-        try {
-            if (isJob(method) || hasFiringsOfKeys(method)) {
-                jdbc.execute("select job, firing, committed_at from " + table + " where 1 = 0");
-            }
-        } catch (BadSqlGrammarException missing) {
+        if ((isJob(method) || hasFiringsOfKeys(method)) && definition.isMissing("job, firing, committed_at")) {
             throw new MisusedAnnotationException(
                     method,
                     (isJob(method) ? "is @OncePerCluster" : "is @Partitioned with a cron")
                             + " and @Fenced, but the database of its transactions has no usable table " + TABLE
-                            + " in the schema " + schema.nameIn(dataSource),
+                            + " in the schema " + definition.schemaName(),
                     "Create it with your migrations as in dev/synod/spring/fence/schema-*.sql, and grant SELECT, INSERT"
                             + " and DELETE. Or set synod.client.fence.initialize=always.");
-        } catch (DataAccessResourceFailureException unreachable) {
-            LOG.warn("the table {} could not be checked: {}", TABLE, unreachable.getMessage());
         }
     }
 

@@ -1,12 +1,14 @@
 package dev.synod.spring.fence;
 
 import dev.synod.spring.aop.CurrentLease;
+import dev.synod.spring.jdbc.Product;
+import dev.synod.spring.jdbc.RowWaitWarning;
+import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.OffsetDateTime;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -441,13 +443,13 @@ final class GuardRow {
         }
 
         static Dialect of(Connection connection) throws SQLException {
-            var product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
-            return switch (product) {
-                case "postgresql" -> POSTGRESQL;
-                case "h2" -> H2;
-                case "mysql", "mariadb" -> MYSQL;
-                default ->
-                    throw new IllegalStateException("@Fenced does not support the database " + product
+            return switch (Product.of(connection)) {
+                case POSTGRESQL -> POSTGRESQL;
+                case H2 -> H2;
+                case MYSQL, MARIADB -> MYSQL;
+                case OTHER ->
+                    throw new IllegalStateException("@Fenced does not support the database "
+                            + connection.getMetaData().getDatabaseProductName()
                             + ": use PostgreSQL, H2, MySQL or MariaDB");
             };
         }

@@ -3,8 +3,9 @@ package dev.synod.spring.listener;
 import dev.synod.api.clock.FirstPositions;
 import dev.synod.client.Events;
 import dev.synod.client.TopicBounds;
-import dev.synod.spring.fence.RowWaitWarning;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.RowWaitWarning;
+import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.listener.CausalCursor.Reader;
 import dev.synod.spring.transaction.TransactionEnd;
 import dev.synod.spring.transaction.TransactionEnd.Status;
@@ -19,14 +20,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -52,7 +51,7 @@ final class JdbcCursor implements CausalCursor {
     private static final String EARLIER_STATEMENT_FAILED = "25P02";
 
     private final DataSource dataSource;
-    private final TableSchema schema;
+    private final Table definition;
     private final String table;
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager transactions;
@@ -65,11 +64,9 @@ final class JdbcCursor implements CausalCursor {
 
     JdbcCursor(DataSource dataSource, TableSchema schema, PlatformTransactionManager transactions, Events events) {
         this.events = events;
-        this.schema = schema;
-        table = schema.qualify(TABLE);
-        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : dataSource;
+        definition = new Table(dataSource, schema, TABLE);
+        table = definition.qualified();
+        this.dataSource = definition.dataSource();
         jdbc = new JdbcTemplate(this.dataSource);
         this.transactions = transactions;
         alone = new TransactionTemplate(transactions);
@@ -84,15 +81,10 @@ final class JdbcCursor implements CausalCursor {
     /** Ignores a database that does not answer: the reader tries again. */
     @Override
     public Optional<String> problem() {
-        try {
-            jdbc.queryForList("select token from " + table + " where topic = '' and name = ''");
-            return Optional.empty();
-        } catch (BadSqlGrammarException missing) {
-            return Optional.of("the table synod_cursor is missing or has other columns, in the schema "
-                    + schema.nameIn(dataSource) + " (" + TableSchema.SETTING + " names another)");
-        } catch (DataAccessException unreachable) {
-            return Optional.empty();
-        }
+        return definition.state("topic, name, token") == Table.State.MISSING
+                ? Optional.of("the table synod_cursor is missing or has other columns, in the schema "
+                        + definition.schemaName() + " (" + TableSchema.SETTING + " names another)")
+                : Optional.empty();
     }
 
     @Override

@@ -8,8 +8,8 @@ import dev.synod.client.SynodSession;
 import dev.synod.client.Timers;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodProperties;
-import dev.synod.spring.fence.TableInitializer;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.jdbc.TableSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -111,7 +111,7 @@ public final class SynodListenerAutoConfiguration {
 
         static JdbcCursor cursorIn(PlatformTransactionManager transactions, BeanFactory beans, Environment settings) {
             var dataSource = beans.getBean(DataSource.class);
-            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
+            var schema = TableSet.CURSOR.schema(dataSource, settings);
             var cursor = new JdbcCursor(dataSource, schema, transactions, beans.getBean(Events.class));
             beans.getBean(SynodClient.class).onFirstPositions(cursor::setCluster);
             return cursor;
@@ -137,10 +137,8 @@ public final class SynodListenerAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "synodCursorTableInitializer")
         @Lazy(false)
-        TableInitializer synodCursorTableInitializer(
-                DataSource dataSource, SynodCursorProperties properties, Environment settings) {
-            var schema = TableSchema.of(JdbcCursor.TABLE, dataSource, settings);
-            return new TableInitializer(dataSource, schema, properties.initialize(), "listener");
+        TableInitializer synodCursorTableInitializer(DataSource dataSource, Environment settings) {
+            return TableSet.CURSOR.initializer(dataSource, settings);
         }
     }
 }

@@ -2,7 +2,7 @@
  * Calls methods with the events of a topic. One process reads for each listener, and a cursor stores its position.
  *
  * <p>Door: {@link CausalCursor}. Imports: {@code spring}, {@code spring.aop}, {@code spring.boot},
- * {@code spring.transaction}, {@code client}, Jackson, and Spring's JDBC if present.
+ * {@code spring.jdbc}, {@code spring.transaction}, {@code client}, Jackson, and Spring's JDBC if present.
  *
  * <p>Read first: {@link ListenerLoop}, then {@link ListenerParticipation} and the cursors.
  */

@@ -3,7 +3,9 @@ package dev.synod.spring.outbox;
 import static java.util.stream.Collectors.joining;
 
 import dev.synod.api.clock.CausalContext;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.Product;
+import dev.synod.spring.jdbc.Table;
+import dev.synod.spring.jdbc.TableSchema;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,12 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /**
  * The tables {@code synod_outbox} and {@code synod_outbox_topic} in one database: PostgreSQL, H2, MySQL or MariaDB.
@@ -28,12 +26,9 @@ public final class OutboxTable {
 
     static final String TABLE = "synod_outbox";
 
-    private static final Set<String> LIKE_MYSQL = Set.of("mysql", "mariadb");
-    private static final Set<String> OTHERS = Set.of("postgresql", "h2");
     private static final String HEAD = "source, batch_number, mark, batch_rows, sent_rows, context";
 
-    private final DataSource dataSource;
-    private final TableSchema schema;
+    private final Table table;
     private final String rows;
     private final String heads;
 
@@ -42,35 +37,23 @@ public final class OutboxTable {
     }
 
     public OutboxTable(DataSource dataSource, TableSchema schema) {
-        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : dataSource;
-        this.schema = schema;
-        rows = schema.qualify(TABLE);
+        table = new Table(dataSource, schema, TABLE);
+        rows = table.qualified();
         heads = schema.qualify(TABLE + "_topic");
     }
 
     DataSource dataSource() {
-        return dataSource;
+        return table.dataSource();
     }
 
     String schemaName() {
-        return schema.nameIn(dataSource);
+        return table.schemaName();
     }
 
-    static boolean isSupported(Connection connection) throws SQLException {
-        return LIKE_MYSQL.contains(product(connection)) || OTHERS.contains(product(connection));
-    }
-
-    private static String product(Connection connection) throws SQLException {
-        return connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
-    }
-
-    /** Throws if a table or a column is missing. */
-    void probe(Connection connection) throws SQLException {
-        var columns = "id, topic, tag, event_count, size, events, context, created_at";
-        query(connection, "select " + columns + " from " + rows + " where 1 = 0", none -> true);
-        query(connection, "select topic, " + HEAD + " from " + heads + " where 1 = 0", none -> true);
+    /** Whether a table or a column is missing. */
+    boolean isMissing() {
+        return table.isMissing("id, topic, tag, event_count, size, events, context, created_at")
+                || new Table(dataSource(), table.schema(), TABLE + "_topic").isMissing("topic, " + HEAD);
     }
 
     void insert(Connection connection, List<OutboxRow> written) throws SQLException {
@@ -98,7 +81,7 @@ public final class OutboxTable {
 
     /** The connection may be that of a transaction with READ UNCOMMITTED. PostgreSQL never reads such rows. */
     private static <T> T readingCommitted(Connection connection, Work<T> work) throws SQLException {
-        if (product(connection).equals("postgresql")
+        if (Product.of(connection) == Product.POSTGRESQL
                 || connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED) {
             return work.run();
         }
@@ -121,7 +104,7 @@ public final class OutboxTable {
         if (ids.isEmpty()) {
             return;
         }
-        var delete = LIKE_MYSQL.contains(product(connection))
+        var delete = Product.of(connection).isLikeMySql()
                 ? "delete " + rows + " from " + rows + " force index (primary)"
                 : "delete from " + rows;
         try (var statement = connection.createStatement()) {

@@ -5,11 +5,11 @@ import dev.synod.client.SynodException;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.PhasedLifecycle;
 import dev.synod.spring.event.OutboxPort;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.Product;
+import dev.synod.spring.jdbc.TableSchema;
 import dev.synod.spring.json.ApplicationJson;
 import dev.synod.spring.transaction.JdbcTransactions;
 import dev.synod.spring.transaction.TransactionEnd;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -132,39 +132,25 @@ public final class Outboxes extends PhasedLifecycle implements OutboxPort {
     }
 
     private static void check(OutboxTable table) {
-        boolean isUsable;
         try (var connection = table.dataSource().getConnection()) {
-            if (!OutboxTable.isSupported(connection)) {
+            if (Product.of(connection) == Product.OTHER) {
                 throw new InvalidSettingException(
                         "the outbox for events does not support " + connection.getMetaData().getDatabaseProductName(),
                         "Use PostgreSQL, H2, MySQL or MariaDB." + OR_DISABLE);
             }
-            isUsable = isUsable(table, connection);
         } catch (InvalidSettingException unsupported) {
             throw unsupported;
         } catch (SQLException | RuntimeException unreachable) { // a routing DataSource may need a tenant
             LOG.warn("the table {} could not be checked: {}", OutboxTable.TABLE, unreachable.getMessage());
             return;
         }
-        if (!isUsable) {
+        if (table.isMissing()) {
             throw new InvalidSettingException(
                     "the application publishes events, but its database has no usable tables synod_outbox and"
                             + " synod_outbox_topic in the schema " + table.schemaName(),
                     "Create them with your migrations from dev/synod/spring/outbox/schema-*.sql in the starter, or set"
                             + " synod.client.outbox.initialize=always. If they are in another schema, set "
                             + TableSchema.SETTING + "." + OR_DISABLE);
-        }
-    }
-
-    private static boolean isUsable(OutboxTable table, Connection connection) throws SQLException {
-        try {
-            table.probe(connection);
-            return true;
-        } catch (SQLException failed) {
-            if (String.valueOf(failed.getSQLState()).startsWith("08")) { // the connection has failed
-                throw failed;
-            }
-            return false;
         }
     }
 

@@ -6,8 +6,8 @@ import dev.synod.client.SynodClient;
 import dev.synod.client.Timers;
 import dev.synod.spring.boot.ClientExecutors;
 import dev.synod.spring.boot.SynodAutoConfiguration;
-import dev.synod.spring.fence.TableInitializer;
-import dev.synod.spring.fence.TableSchema;
+import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.jdbc.TableSet;
 import dev.synod.spring.json.ApplicationJson;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
-import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -58,7 +56,7 @@ public final class SynodOutboxAutoConfiguration {
     @ConditionalOnSingleCandidate(DataSource.class)
     @DependsOnDatabaseInitialization
     OutboxTable synodOutboxTable(DataSource dataSource, Environment settings) {
-        return new OutboxTable(dataSource, TableSchema.of(OutboxTable.TABLE, dataSource, settings));
+        return new OutboxTable(dataSource, TableSet.OUTBOX.schema(dataSource, settings));
     }
 
     @Bean
@@ -67,15 +65,7 @@ public final class SynodOutboxAutoConfiguration {
     @Conditional(MayCreateOutbox.class)
     @Lazy(false)
     TableInitializer synodOutboxTableInitializer(DataSource dataSource, Environment settings) {
-        var schema = TableSchema.of(OutboxTable.TABLE, dataSource, settings);
-        return new TableInitializer(dataSource, schema, mode(settings), "outbox");
-    }
-
-    private static DatabaseInitializationMode mode(Environment settings) {
-        var binder = Binder.get(settings);
-        return binder.bind("synod.client.outbox.initialize", DatabaseInitializationMode.class)
-                .orElseGet(() -> binder.bind("synod.client.fence.initialize", DatabaseInitializationMode.class)
-                        .orElseGet(() -> DatabaseInitializationMode.EMBEDDED));
+        return TableSet.OUTBOX.initializer(dataSource, settings);
     }
 
     /** If the settings let it create the tables. */
@@ -83,7 +73,7 @@ public final class SynodOutboxAutoConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata bean) {
-            return TableInitializer.mayCreate(mode(context.getEnvironment()), context.getClassLoader());
+            return TableSet.OUTBOX.mayCreate(context.getEnvironment(), context.getClassLoader());
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.synod.spring.transaction;
 
+import dev.synod.spring.jdbc.Product;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.util.ClassUtils;
@@ -29,10 +29,10 @@ final class Snapshots {
             if (isolation <= Connection.TRANSACTION_READ_COMMITTED) {
                 return false;
             }
-            return switch (connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT)) {
+            return switch (Product.of(connection)) {
                 // With SERIALIZABLE, InnoDB locks what it reads, and so reads the newest rows.
-                case "mysql", "mariadb" -> isolation == Connection.TRANSACTION_REPEATABLE_READ && hasBegun(connection);
-                default -> true;
+                case MYSQL, MARIADB -> isolation == Connection.TRANSACTION_REPEATABLE_READ && hasBegun(connection);
+                case POSTGRESQL, H2, OTHER -> true;
             };
         } catch (SQLException failed) {
             throw new DataAccessResourceFailureException("the connection does not answer", failed);

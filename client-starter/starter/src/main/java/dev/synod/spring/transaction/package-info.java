@@ -2,8 +2,8 @@
  * Lets locks, leads, runs and events wait for the end of the transaction that they belong to.
  *
  * <p>Door: {@link TransactionEnd}, {@link TransactionalLocks}, {@link ListenerPhase}, {@link JdbcTransactions},
- * {@link EarlierReads}, {@link CommitGuard}. Imports: {@code client}, {@code spring.jpa}; Spring's transactions and
- * JDBC, PostgreSQL's driver and Reactor, which all may be absent.
+ * {@link EarlierReads}, {@link CommitGuard}. Imports: {@code client}, {@code spring.jpa}, {@code spring.jdbc};
+ * Spring's transactions and JDBC, PostgreSQL's driver and Reactor, which all may be absent.
  *
  * <p>Read first: {@link TransactionEnd}, then {@link TransactionTasks}.
  */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.spring.Fenced;
 import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
+import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.jdbc.TableSchema;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.synod.spring.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.synod.spring.jdbc.TableInitializer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -6,6 +6,8 @@ import dev.synod.spring.aop.CurrentLease;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.fence.FencedApplicationTest.Scripted;
 import dev.synod.spring.fence.FencedStartTest.Ledger;
+import dev.synod.spring.jdbc.TableInitializer;
+import dev.synod.spring.jdbc.TableSchema;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;

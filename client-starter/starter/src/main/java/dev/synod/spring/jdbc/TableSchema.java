@@ -1,4 +1,4 @@
-package dev.synod.spring.fence;
+package dev.synod.spring.jdbc;
 
 import java.sql.Connection;
 import java.util.Objects;
@@ -7,8 +7,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
@@ -51,14 +49,7 @@ public final class TableSchema {
 
     /** False if the database does not answer. */
     private boolean lacks(String table, DataSource database) {
-        try {
-            new JdbcTemplate(database).execute("select 1 from " + qualify(table) + " where 1 = 0");
-            return false;
-        } catch (BadSqlGrammarException missing) {
-            return true;
-        } catch (DataAccessException | IllegalStateException unreachable) {
-            return false; // a routing DataSource may need a tenant
-        }
+        return new Table(database, this, table).state("1") == Table.State.MISSING;
     }
 
     /** As it is written in SQL; empty for {@link #DEFAULT}. */

@@ -1,4 +1,4 @@
-package dev.synod.spring.fence;
+package dev.synod.spring.jdbc;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

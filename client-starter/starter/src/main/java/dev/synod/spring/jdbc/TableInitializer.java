@@ -1,12 +1,10 @@
-package dev.synod.spring.fence;
+package dev.synod.spring.jdbc;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
@@ -15,9 +13,6 @@ import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 import org.springframework.jdbc.datasource.init.ScriptStatementFailedException;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.jdbc.support.MetaDataAccessException;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.ThrowingConsumer;
 
 /** Creates one of Synod's tables if it is missing. Does nothing in a database for which there is no script. */
@@ -40,15 +35,6 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
             DataSource dataSource, TableSchema schema, DatabaseInitializationMode mode, String folder) {
         super(dataSource, settings(dataSource, mode, folder));
         this.schema = schema;
-    }
-
-    /** Whether an initializer is of any use. It connects at the start, and each {@code JdbcTemplate} depends on it. */
-    public static boolean mayCreate(DatabaseInitializationMode mode, @Nullable ClassLoader loader) {
-        return switch (mode) {
-            case ALWAYS -> true;
-            case EMBEDDED -> ClassUtils.isPresent("org.h2.Driver", loader); // the only script
-            case NEVER -> false;
-        };
     }
 
     /** The scripts name no schema, since users copy them into their migrations. */
@@ -81,24 +67,23 @@ public final class TableInitializer extends DataSourceScriptDatabaseInitializer 
         var settings = new DatabaseInitializationSettings();
         settings.setMode(mode);
         if (mode != DatabaseInitializationMode.NEVER) {
-            var script = "optional:classpath:dev/synod/spring/" + folder + "/schema-" + product(dataSource, mode)
+            var script = "optional:classpath:dev/synod/spring/" + folder + "/schema-" + product(dataSource, mode).id()
                     + ".sql";
             settings.setSchemaLocations(List.of(script));
         }
         return settings;
     }
 
-    private static String product(DataSource dataSource, DatabaseInitializationMode mode) {
-        try {
-            return JdbcUtils.extractDatabaseMetaData(dataSource, DatabaseMetaData::getDatabaseProductName)
-                    .toLowerCase(Locale.ROOT);
-        } catch (MetaDataAccessException | RuntimeException unreachable) {
+    private static Product product(DataSource dataSource, DatabaseInitializationMode mode) {
+        try (var connection = dataSource.getConnection()) {
+            return Product.of(connection);
+        } catch (SQLException | RuntimeException unreachable) {
             // A routing DataSource may need a tenant. The first statement on a missing table will report it.
             if (mode == DatabaseInitializationMode.ALWAYS) {
                 LOG.warn("Synod's tables are not created, since the database does not answer. If one is missing, start"
                         + " again when it does: {}", unreachable.getMessage());
             }
-            return "unknown";
+            return Product.OTHER;
         }
     }
 }
