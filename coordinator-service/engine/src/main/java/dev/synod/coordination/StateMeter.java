@@ -259,7 +259,8 @@ public final class StateMeter {
         return refusal(
                 bytes,
                 memory().limitOfEvents() + unreadInShare(),
-                " Events may use only half of the state's limit, and each topic keeps its newest event.");
+                " Events may use only half of the state's limit, and each topic keeps its newest event"
+                        + (rules.includes(Rules.LEVEL_13) ? " if it has a cursor." : "."));
     }
 
     /** Returns whether events of this size cannot be added. A stuck listener must not keep other topics' events out. */

@@ -78,10 +78,9 @@ public final class CursorTable {
         return sequences.subMap(Key.before(topic.text()), Key.after(topic.text()));
     }
 
-    /** Returns the first cursor of a topic. */
-    public Optional<Cursor> firstOf(TopicName topic) {
-        var ofTopic = of(topic);
-        return ofTopic.isEmpty() ? Optional.empty() : Optional.of(ofTopic.firstKey().cursor());
+    public boolean hasAny(TopicName topic) {
+        Key next = sequences.ceilingKey(Key.before(topic.text()));
+        return next != null && next.topic().equals(topic.text());
     }
 
     /** Returns whether a topic has as many cursors as it may have. */

@@ -97,6 +97,11 @@ public final class FormerNames<M extends Comparable<M>> {
         bar = bar.filter(higher -> higher.compareTo(lowest.mark()) > 0).or(() -> Optional.of(lowest.mark()));
     }
 
+    /** Returns the mark of all names that are not stored; empty if none was ever forgotten. */
+    public Optional<M> bar() {
+        return bar;
+    }
+
     public int count() {
         return marks.size();
     }

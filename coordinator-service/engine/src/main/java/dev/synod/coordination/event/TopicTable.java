@@ -22,10 +22,12 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Stores the topics with their newest events. The window limits how many events and bytes each topic keeps; the newest
- * event is always kept, and so are those that a cursor holds: see {@link UnreadEvents}.
+ * event is always kept, and so are those that a cursor holds: see {@link UnreadEvents}. A topic without a cursor can
+ * give way as a whole: see {@link TopicsWithoutCursor}.
  *
  * <p>If there is an archive, events that are not archived yet are kept longer, up to a limit for all topics together.
  * Beyond the limit, sessions cannot publish. The cluster's own topics cannot wait: they are then trimmed to their
@@ -55,6 +57,8 @@ public final class TopicTable {
     private final NavigableMap<String, TopicEntry> untrimmed = new TreeMap<>();
 
     private final SilentTopics silent = new SilentTopics();
+    private final CursorTable cursors;
+    private final TopicsWithoutCursor withoutCursor;
     private final SpareEvents spare;
     private final UnreadEvents unread;
     private final Creators creators;
@@ -75,6 +79,8 @@ public final class TopicTable {
         this.bounds = bounds;
         this.processes = processes;
         this.meter = meter;
+        cursors = new CursorTable(meter);
+        withoutCursor = new TopicsWithoutCursor(cursors);
         spare = new SpareEvents(meter);
         unread = new UnreadEvents(meter);
         this.former = former;
@@ -108,18 +114,50 @@ public final class TopicTable {
      * Deletes the topic that has been silent for the longest time, if that is at least {@link Creators#UNUSED}, it has
      * no cursor, and no archive needs its events. Returns whether there was one.
      */
-    public boolean deleteSilent(CursorTable cursors, Instant now) {
+    public boolean deleteSilent(Instant now) {
         var unused = silent.at(now)
-                .filter(entry -> cursors.firstOf(entry.name()).isEmpty())
-                .filter(entry -> archived.isEmpty() || entry.unarchivedBytes() == 0)
+                .filter(entry -> !cursors.hasAny(entry.name()))
+                .filter(this::isArchived)
                 .findFirst();
         unused.ifPresent(entry -> delete(entry.name()));
         return unused.isPresent();
     }
 
+    /**
+     * Deletes the topic without a cursor that has been silent for the longest time among those that may go, unless an
+     * archive needs its events, or this decree can trim no more. Returns whether it did.
+     */
+    public boolean deleteOneWithoutCursor(Predicate<TopicName> mayGo) {
+        int looked = 0;
+        for (TopicEntry entry : withoutCursor.longestSilentFirst()) {
+            meter.work(++looked % TOPICS_A_STEP == 0 ? 1 : 0);
+            if (mayTrim == 0 || !isArchived(entry)) { // an archive has the older events first
+                return false;
+            }
+            if (mayGo.test(entry.name())) {
+                delete(entry.name());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isArchived(TopicEntry entry) {
+        return archived.isEmpty() || entry.unarchivedBytes() == 0;
+    }
+
+    /** Call this when a topic may have got its first cursor, or lost its last. */
+    public void cursorsChanged(TopicName topic) {
+        Optional.ofNullable(topics.get(topic.text())).ifPresent(entry -> {
+            withoutCursor.subtract(entry);
+            withoutCursor.add(entry);
+        });
+    }
+
     /** Deletes a topic with its events. */
     public void delete(TopicName topic) {
         Optional.ofNullable(topics.get(topic.text())).ifPresent(entry -> {
+            withoutCursor.subtract(entry);
             entry.delete();
             trim(entry);
         });
@@ -175,7 +213,9 @@ public final class TopicTable {
 
     private void add(StampedEvent event, TopicEntry entry) {
         unread.subtract(entry);
+        withoutCursor.subtract(entry);
         spare.add(event, entry, archived.isPresent());
+        withoutCursor.add(entry);
         unread.add(entry);
         silent.published(entry);
         long bytes = entry.events().bytesFrom(entry.events().size() - 1);
@@ -239,6 +279,9 @@ public final class TopicTable {
 
     /** Removes the oldest event, and returns how many bytes that frees. */
     private long takeFirst(TopicEntry entry) {
+        if (entry.events().size() == 1) {
+            withoutCursor.subtract(entry);
+        }
         long before = entry.bytes();
         StampedEvent oldest = spare.takeFirst(entry, archived.isPresent());
         long bytes = before - entry.bytes();
@@ -448,6 +491,15 @@ public final class TopicTable {
         return topics.keySet();
     }
 
+    /** Returns about how many bytes the topics without a cursor take with only their newest events. */
+    public long bytesWithoutCursor() {
+        return withoutCursor.bytes();
+    }
+
+    public CursorTable cursors() {
+        return cursors;
+    }
+
     public Creators creators() {
         return creators;
     }
@@ -460,13 +512,17 @@ public final class TopicTable {
         return topics.values();
     }
 
+    TopicsWithoutCursor withoutCursor() {
+        return withoutCursor;
+    }
+
     SpareEvents spare() {
         return spare;
     }
 
     // ---- as bytes
 
-    /** Writes the window and the archive's position, then the processes, then the topics by name. */
+    /** Writes the window and the archive's position, then the processes, then the topics by name, then the cursors. */
     public void write(Writer out) {
         out.number(window.events()).number(window.bytes()).number(missed);
         out.optional(archived, (writer, through) -> writer.number(through.number()));
@@ -478,6 +534,7 @@ public final class TopicTable {
             out.each(entry.events(), EventCodec::write);
         }
         former.write(out, Writer::number);
+        cursors.write(out);
     }
 
     /** Reads the topics into an empty table. */
@@ -514,6 +571,8 @@ public final class TopicTable {
         }
         processes.restored();
         former.read(in, Reader::number);
+        cursors.read(in);
+        topics.values().forEach(withoutCursor::add);
         silent.restore(topics.values());
         unarchivedBytes = spare.recount(topics.values(), archived);
     }

@@ -44,6 +44,8 @@ public record TopicsChecker(TopicTable topics, Predicate<String> isOpen) {
                 "the events that can make room are known",
                 () -> topics.spare().bytes() + " bytes");
         check(topics.unread().isRight(topics.all()), "the unread events are known", topics.unread()::counted);
+        check(topics.withoutCursor().isRight(topics.all()), "the topics without a cursor are known",
+                topics::bytesWithoutCursor);
         check(inTopics == ofProcesses, "the events of topics and of processes are the same", () -> "");
     }
 

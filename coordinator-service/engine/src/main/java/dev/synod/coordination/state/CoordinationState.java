@@ -131,10 +131,13 @@ public final class CoordinationState {
         Transition transition = begin(position);
         sessions.meter().follow(rules);
         hasHadCommand = true;
+        long bar = publishing.bar();
         remnants.makeRoom(at);
+        publishing.followBar(bar, transition);
         Supplier<Outcome> outcome = decide(command, transition);
         settle(transition);
         endDecree(transition);
+        publishing.followBar(bar, transition);
         CausalContext context =
                 transition.concerned().map(session -> processes.live(session.known())).orElse(CausalContext.EMPTY);
         return new ApplyResult(outcome.get(), transition.changes(), context, transition.held());

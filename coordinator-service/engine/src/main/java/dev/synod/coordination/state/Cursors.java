@@ -59,7 +59,7 @@ final class Cursors implements StateSection {
         this.most = most;
         this.meter = meter;
         this.topics = topics;
-        table = new CursorTable(meter);
+        table = topics.cursors();
     }
 
     /** @param hold empty if the cursor holds nothing */
@@ -110,6 +110,9 @@ final class Cursors implements StateSection {
         long sequence =
                 put.rewind() == Command.Rewind.ALLOWED ? put.sequence() : Math.max(put.sequence(), before.orElse(0L));
         table.put(cursor, sequence);
+        if (before.isEmpty()) {
+            topics.cursorsChanged(put.topic());
+        }
         if (hasDetails) {
             put(cursor, after(asked, before, hold(asked, cursor, sequence, last), transition));
             holdAgain(put.topic());
@@ -173,6 +176,7 @@ final class Cursors implements StateSection {
 
     void forget(CursorTable.Cursor cursor) {
         table.forget(cursor);
+        topics.cursorsChanged(cursor.topic());
         if (remove(cursor)) {
             holdAgain(cursor.topic());
         }
@@ -189,10 +193,7 @@ final class Cursors implements StateSection {
             var cursor = new CursorTable.Cursor(topic, new ConsumerName(consumer));
             Details old = find(cursor).orElse(Details.UNTOUCHED);
             if (old.store().isPresent()) {
-                table.put(cursor, last);
-                var hold = old.hold().map(held -> new Hold(last, last));
-                var pending = Optional.of(Pending.FORWARD);
-                put(cursor, new Details(hold, old.store(), transition.position(), pending, Optional.empty()));
+                moveToEnd(cursor, last, transition);
             } else {
                 table.forget(cursor);
                 remove(cursor);
@@ -201,6 +202,34 @@ final class Cursors implements StateSection {
         if (hadDetails) {
             holdAgain(topic);
         }
+    }
+
+    /**
+     * Moves the cursors that were at the end of a topic without events to its new end. Forgotten names have raised the
+     * sequence at which such topics begin, and a listener would stop at the gap. Visits every cursor.
+     *
+     * @param before the last sequence of those topics until then
+     */
+    void followRaisedEnd(long before, long now, Transition transition) {
+        meter.work(table.count() / CURSORS_A_STEP);
+        var passed = new ArrayList<CursorTable.Cursor>();
+        table.forEach((cursor, sequence) -> {
+            boolean hasEvents = topics.names().contains(cursor.topic().text());
+            if (!hasEvents && sequence >= before && sequence < now && topics.seen(cursor.topic()).last() == now) {
+                passed.add(cursor);
+            }
+        });
+        passed.forEach(cursor -> moveToEnd(cursor, now, transition));
+        passed.stream().map(CursorTable.Cursor::topic).distinct().forEach(this::holdAgain);
+    }
+
+    private void moveToEnd(CursorTable.Cursor cursor, long last, Transition transition) {
+        table.put(cursor, last);
+        find(cursor).ifPresent(old -> {
+            var hold = old.hold().map(held -> new Hold(last, last));
+            var pending = old.store().map(ofListener -> Pending.FORWARD);
+            put(cursor, new Details(hold, old.store(), transition.position(), pending, Optional.empty()));
+        });
     }
 
     private void holdAgain(TopicName topic) {

@@ -305,6 +305,7 @@ final class EventPublisher {
     }
 
     private Outcome publishNew(Command.Publish asked, SessionEntry session, Extra extra, Transition transition) {
+        long bar = bar();
         Optional<Outcome> bound = bound(asked, session, transition);
         if (bound.isPresent()) {
             return bound.get();
@@ -330,6 +331,7 @@ final class EventPublisher {
             return refusal.get();
         }
         if (!topics.names().contains(asked.topic().text())) {
+            followBar(bar, transition);
             topics.creators().created(asked.topic().text(), session.caller());
         }
         return new Outcome.Published(stamp(asked, session, heard, transition));
@@ -338,7 +340,7 @@ final class EventPublisher {
     private Optional<Outcome> bound(Command.Publish asked, SessionEntry session, Transition transition) {
         if (!topics.names().contains(asked.topic().text()) && limitOfTopics(session.caller()).isPresent()) {
             // Any caller may have the place of a silent topic: that leaves as many free places as before.
-            boolean replaces = topics.deleteSilent(cursors.table(), transition.at());
+            boolean replaces = topics.deleteSilent(transition.at()) || deleteOneOf(session.caller());
             Optional<String> limit = limitOfTopics(replaces ? Optional.empty() : session.caller());
             if (limit.isPresent()) {
                 return Optional.of(new Outcome.QuotaReached(
@@ -346,6 +348,23 @@ final class EventPublisher {
             }
         }
         return cursors.refusalOfEvents(asked.topic()).or(() -> topics.backlog().map(Outcome.BacklogFull::new));
+    }
+
+    private boolean deleteOneOf(Optional<String> caller) {
+        return sessions.meter().rules().includes(Rules.LEVEL_13)
+                && topics.deleteOneWithoutCursor(topic -> topics.creators().of(topic.text()).equals(caller));
+    }
+
+    /** Returns the last sequence of all topics whose names are not known. */
+    long bar() {
+        return former.bar().orElse(0L);
+    }
+
+    /** Lets the cursors of those topics follow if the command has raised the {@link #bar} from {@code before}. */
+    void followBar(long before, Transition transition) {
+        if (bar() > before && sessions.meter().rules().includes(Rules.LEVEL_13)) {
+            cursors.followRaisedEnd(before, bar(), transition);
+        }
     }
 
     /** Returns the limit that keeps a caller from creating a topic; empty if none does. */
@@ -432,14 +451,12 @@ final class EventPublisher {
     /** Writes the topics and cursors, then each session's clock and idempotency keys. */
     void write(Writer out) {
         topics.write(out);
-        cursors.table().write(out);
         sessions.inOrder().forEach(session -> session.writeClock(out));
     }
 
     /** Reads the events into an empty instance. The sessions must have been read before. */
     void read(Reader in) {
         topics.read(in);
-        cursors.table().read(in);
         sessions.inOrder().forEach(session -> session.readClock(in));
         sessions.inOrder().forEach(keys::index);
     }

@@ -46,7 +46,7 @@ public final class ApplicationProblems {
                 "many-topics",
                 Severity.warning,
                 "The cluster has " + usage.topics() + " of at most " + usage.limit() + " topics. Near that limit, new"
-                        + " ones get 429."
+                        + " ones replace others that have no cursor, or get 429."
                         + usage.creatorOfMost().map(" Caller %s has created most of them."::formatted).orElse(""),
                 Optional.of("Put ids into the keys of events, not into the names of topics. Delete unused topics with"
                         + " DELETE /v1/topics/{topic}."),

@@ -9,9 +9,11 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.event.Creators;
 import dev.synod.coordination.event.EventLimits;
+import dev.synod.coordination.name.ConsumerName;
 import dev.synod.coordination.name.JobName;
 import dev.synod.coordination.name.Position;
 import dev.synod.coordination.name.ProcessName;
@@ -39,15 +41,16 @@ class CallerSharesTest {
 
     private CoordinationState state = new CoordinationState(Quotas.STANDARD
             .with(new Quotas.OfRuns(JOBS, 10))
-            .with(new EventLimits(2, 1 << 20, 1 << 20, TOPICS, 100, 1_900, 10, 10)));
+            .with(new EventLimits(2, 1 << 20, 1 << 20, TOPICS, 100, 1_900, 10, 100)));
     private Instant now = Instant.parse("2026-12-01T00:00:00Z");
+    private Rules rules = Rules.NEWEST;
     private long slot;
     private final SessionId greedy = open("greedy");
     private final SessionId modest = open("modest");
 
     private Outcome say(Command command) {
         slot++;
-        Outcome outcome = state.apply(new Position(slot), now, command).outcome();
+        Outcome outcome = state.apply(new Position(slot), now, command, rules).outcome();
         state.check();
         byte[] written = state.write();
         state = CoordinationState.read(ByteBuffer.wrap(written));
@@ -89,6 +92,7 @@ class CallerSharesTest {
 
     @Test
     void aCallerGetsNineTenthsOfTheTopicsThatOthersLeave() {
+        rules = Rules.LEVEL_12;
         assertThat(accepted(i -> publish(greedy, "order-" + i))).isEqualTo(90);
 
         assertThat(publish(greedy, "more")).isEqualTo(new Outcome.QuotaReached("limit reached: 90 topics of caller"
@@ -96,6 +100,19 @@ class CallerSharesTest {
         assertThat(publish(greedy, "order-0")).isInstanceOf(Outcome.Published.class);
         assertThat(accepted(i -> publish(modest, "bill-" + i))).isEqualTo(9);
         assertThat(publish(open("third"), "mail")).isInstanceOf(Outcome.Published.class);
+    }
+
+    @Test
+    void aCallersNewTopicsReplaceItsOwnThatHaveNoCursor() {
+        publish(modest, "bills");
+
+        assertThat(accepted(i -> publish(greedy, "order-" + i))).isEqualTo(TOPICS + 10);
+
+        assertThat(state.topics().creators().count("greedy")).isEqualTo(90);
+        assertThat(state.topics().names()).contains("bills", "order-110").doesNotContain("order-0");
+        state.topics().names().stream().filter(name -> name.startsWith("order-")).toList().forEach(name -> say(
+                new Command.PutCursor(new TopicName(name), new ConsumerName("c"), 1, Command.Rewind.IGNORED)));
+        assertThat(publish(greedy, "more")).isInstanceOf(Outcome.QuotaReached.class);
     }
 
     @Test
@@ -118,6 +135,7 @@ class CallerSharesTest {
 
     @Test
     void theShareOutlivesTheSession() {
+        rules = Rules.LEVEL_12;
         accepted(i -> publish(greedy, "order-" + i));
         say(new Command.CloseSession(greedy));
 
@@ -126,6 +144,7 @@ class CallerSharesTest {
 
     @Test
     void aTopicStaysItsCreatorsIfAnotherCallerPublishesThere() {
+        rules = Rules.LEVEL_12;
         accepted(i -> publish(greedy, "order-" + i));
 
         assertThat(accepted(i -> publish(modest, "order-" + i % 90))).isEqualTo(TOPICS + 10);
@@ -134,6 +153,7 @@ class CallerSharesTest {
 
     @Test
     void aDeletedOrSilentTopicGivesItsPlaceBack() {
+        rules = Rules.LEVEL_12;
         accepted(i -> publish(greedy, "order-" + i));
 
         say(new Command.DeleteTopic(new TopicName("order-5")));
@@ -200,6 +220,7 @@ class CallerSharesTest {
 
     @Test
     void aPublishThatDeletesASilentTopicGetsItsPlace() {
+        rules = Rules.LEVEL_12;
         publish(modest, "silent");
         now = now.plus(Creators.UNUSED);
         IntStream.range(0, 88).forEach(i -> publish(greedy, "order-" + i));

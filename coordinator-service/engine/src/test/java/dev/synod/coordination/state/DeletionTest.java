@@ -7,6 +7,7 @@ import dev.synod.coordination.EventContent;
 import dev.synod.coordination.EventDraft;
 import dev.synod.coordination.JobView;
 import dev.synod.coordination.Outcome;
+import dev.synod.coordination.Rules;
 import dev.synod.coordination.RunView;
 import dev.synod.coordination.StampedEvent;
 import dev.synod.coordination.TopicView;
@@ -42,12 +43,13 @@ class DeletionTest {
             .with(new EventLimits(100, 1 << 20, 1 << 20, 9, 100, 100, 10, 10))
             .withFormerNames(2));
     private Instant now = Instant.parse("2026-12-01T00:00:00Z");
+    private Rules rules = Rules.NEWEST;
     private long slot;
     private final SessionId session = open();
 
     private Outcome say(Command command) {
         slot++;
-        Outcome outcome = state.apply(new Position(slot), now, command).outcome();
+        Outcome outcome = state.apply(new Position(slot), now, command, rules).outcome();
         state.check();
         byte[] written = state.write();
         state = CoordinationState.read(ByteBuffer.wrap(written));
@@ -233,6 +235,7 @@ class DeletionTest {
 
         @Test
         void aNewTopicTakesThePlaceOfOneThatIsSilentForLong() {
+            rules = Rules.LEVEL_12;
             List.of("a", "b", "c", "d", "e", "f", "g", "h").forEach(this::publish);
             putCursor("a");
             assertThat(publish("new")).isInstanceOf(Outcome.QuotaReached.class);

@@ -193,10 +193,10 @@ class MemoryTest {
         SessionId session = open("p");
         say(new Command.SetMemoryLimit(4 << 20));
         for (int i = 0; i < 2_000; i++) {
-            var topic = new TopicName("t" + i % 100);
+            var topic = new TopicName("t" + i % 70);
             assertThat(say(publish(session, topic, 10_000))).as("event %d", i).isInstanceOf(Outcome.Published.class);
         }
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 70; i++) {
             assertThat(state.topics().seen(new TopicName("t" + i)).events()).isBetween(1L, 4L);
         }
 

@@ -39,6 +39,10 @@ final class NaiveCursors {
         return Optional.ofNullable(cursors.get(List.of(topic, consumer))).map(cursor -> cursor.sequence);
     }
 
+    boolean hasAny(TopicName topic) {
+        return cursors.keySet().stream().anyMatch(key -> key.getFirst().equals(topic));
+    }
+
     boolean holds(StampedEvent event) {
         return cursors.entrySet().stream().anyMatch(cursor -> cursor.getKey().getFirst().equals(event.topic())
                 && cursor.getValue().holds

@@ -18,6 +18,7 @@ import dev.synod.coordination.name.SessionId;
 import dev.synod.coordination.name.TopicName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ final class NaiveEvents {
     /** Since the last command that could change it. */
     private NaiveNews.Picture standing;
     private final Map<TopicName, Long> last = new LinkedHashMap<>();
+    private final Map<TopicName, Optional<String>> creators = new LinkedHashMap<>();
     private final NaiveCursors cursors;
 
     /** By the session or topic, and the key. No walk lasts for the hour after which they are forgotten. */
@@ -397,7 +399,10 @@ final class NaiveEvents {
 
     private Outcome publishNew(Command.Publish asked) {
         long topics = clocks.kept.values().stream().filter(events -> !events.isEmpty()).count();
-        if (clocks.kept.getOrDefault(asked.topic(), List.of()).isEmpty() && topics >= quotas.events().topics()) {
+        boolean isNew = clocks.kept.getOrDefault(asked.topic(), List.of()).isEmpty();
+        Optional<String> caller = naive.session(asked.session()).flatMap(session -> session.caller);
+        long free = quotas.events().topics() - topics;
+        if (isNew && free <= 0 && (!deleteOneOf(caller) || free < 0)) {
             return new Outcome.QuotaReached("");
         }
         if (isBehind) {
@@ -414,12 +419,26 @@ final class NaiveEvents {
             known = known.merge(clocks.live(causes(draft)));
         }
         List<CausalContext> causes = asked.drafts().stream().map(this::causes).toList();
+        if (isNew) {
+            creators.put(asked.topic(), caller);
+        }
         var events = new ArrayList<StampedEvent>();
         for (EventDraft draft : asked.drafts()) {
             events.add(publish(asked, draft, clocks.next(asked.session(), causes.get(events.size()))));
         }
         asked.key().ifPresent(key -> remember(asked, key, events));
         return new Outcome.Published(events);
+    }
+
+    private boolean deleteOneOf(Optional<String> caller) {
+        var oldest = clocks.kept.values().stream()
+                .filter(events -> !events.isEmpty())
+                .map(List::getLast)
+                .filter(newest -> caller.equals(creators.get(newest.topic())) && !cursors.hasAny(newest.topic()))
+                .filter(newest -> archived.map(reached -> !newest.position().isAfter(reached)).orElse(true))
+                .min(Comparator.comparing(StampedEvent::position));
+        oldest.ifPresent(newest -> clocks.kept.remove(newest.topic()));
+        return oldest.isPresent();
     }
 
     private CausalContext causes(EventDraft draft) {
