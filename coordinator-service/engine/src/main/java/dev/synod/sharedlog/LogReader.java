@@ -5,6 +5,7 @@ import dev.synod.coordination.ApplyResult;
 import dev.synod.coordination.Command;
 import dev.synod.coordination.StateChange;
 import dev.synod.coordination.name.SessionId;
+import dev.synod.invariant.InvariantViolation;
 import dev.synod.node.request.Expirations;
 import dev.synod.paxos.FeatureLevel;
 import dev.synod.sharedlog.LogStore.NewRow;
@@ -38,6 +39,8 @@ final class LogReader implements LogState.Listener {
     private static final String SEALED = "the log in the database is sealed, and a cluster continues it. Send requests"
             + " to the cluster's nodes: an application needs synod.client.endpoints";
 
+    private static final String LOADING = "this instance still loads the state from the database";
+
     private static final String BROKEN = "the log in the database does not continue what this instance has read, so it"
             + " loads the state again";
 
@@ -59,7 +62,7 @@ final class LogReader implements LogState.Listener {
     private final LogRecovery recovery;
 
     private Condition condition = Condition.LOADING;
-    private String obstacle = "this instance still loads the state from the database";
+    private String obstacle = LOADING;
     private boolean needsSnapshot = true;
 
     /** How many calls have failed in a row. After an append has failed, only another append starts this at 0. */
@@ -150,6 +153,16 @@ final class LogReader implements LogState.Listener {
         isSealWanted = true;
     }
 
+    /** The process may go on much later, and with another database. Rows that it then misses are no lost commits. */
+    void suspend() {
+        if (!hasEnded()) {
+            abandonCall();
+            isLoaded = false;
+            condition = Condition.LOADING;
+            obstacle = LOADING;
+        }
+    }
+
     // ---- calls
 
     /** When {@link #next} may have a call, or a request's time is over. */
@@ -222,8 +235,12 @@ final class LogReader implements LogState.Listener {
         return time -> {
             needsSnapshot = false;
             differs = false;
-            log.load(snapshot);
-            upgrade.onLoaded();
+            upgrade.onLoading();
+            try {
+                log.load(snapshot);
+            } catch (RuntimeException unreadable) {
+                throw UnappliedRowException.ofSnapshot(from, unreadable);
+            }
             digests.restart(from, log.digest());
             times().replaceAll(log.state().running(), time);
             onRows(rows, time);
@@ -297,7 +314,11 @@ final class LogReader implements LogState.Listener {
         }
         boolean wasFrozen = log.isFrozen();
         long snapshots = log.weight() / settings.snapshotRows();
-        log.apply(row, this);
+        try {
+            log.apply(row, this);
+        } catch (RuntimeException | InvariantViolation failed) {
+            throw UnappliedRowException.of(row.id().number(), failed);
+        }
         expiry.onRow(row, now);
         digests.add(row.id().number(), log.digest());
         if (wasFrozen && !log.isFrozen()) {
@@ -347,8 +368,9 @@ final class LogReader implements LogState.Listener {
                     : "This instance has paused for so long that row " + row + " of the log is deleted");
         } else { // if a truncation has come between the snapshot and its rows, the next attempt succeeds
             onFailure(LogStoreException.withoutEffect("the table synod_log lacks row " + row + " or the next one, and"
-                    + " synod_snapshot has no later state. Restore both tables and synod_head from one backup, or drop"
-                    + " all three and create them again", null), now);
+                    + " synod_snapshot has no later state. Restore both tables and synod_head from one backup, or empty"
+                    + " all three", null), now);
+            condition = Condition.DAMAGED;
         }
     }
 

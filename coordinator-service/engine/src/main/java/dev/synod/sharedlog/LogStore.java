@@ -8,7 +8,8 @@ import java.util.Optional;
  * One connection to the database that keeps the log. One thread uses it. No transaction stays open between two calls,
  * so a paused replica blocks nobody.
  *
- * <p>A new log has one row, {@link RowId#ORIGIN}, without entries. Each method ends within a time limit of the store's,
+ * <p>A new log has one row, {@link RowId#ORIGIN}, without entries. A log that was emptied gets that row again when
+ * it is read from 0: for a replica, it has lost all its commits. Each method ends within a time limit of the store's,
  * and throws {@link LogStoreException} if it fails. The next call then connects again.
  *
  * <p>Spec: {@code SharedLog.tla}.

@@ -30,6 +30,9 @@ final class LogUpgrade {
     /** The highest level of the replica that serves a session. A snapshot does not tell it. */
     private final Map<SessionId, Integer> servedWith = new TreeMap<>();
 
+    /** The level for a log without one. If the tables were emptied, release 0.2.0 may still use them. */
+    private int ofNewLog = FeatureLevel.NEWEST;
+
     private boolean hasWarned;
 
     LogUpgrade(OptionalInt wanted, LogState log) {
@@ -52,12 +55,16 @@ final class LogUpgrade {
         servedWith.remove(session);
     }
 
-    void onLoaded() {
+    /** Call this before the state is replaced. */
+    void onLoading() {
         servedWith.clear();
+        if (log.level() != 0) {
+            ofNewLog = log.level();
+        }
     }
 
     private int goal() {
-        return wanted.orElse(log.level() == 0 ? FeatureLevel.NEWEST : log.level());
+        return wanted.orElse(log.level() == 0 ? ofNewLog : log.level());
     }
 
     private boolean isWanted() {

@@ -133,6 +133,11 @@ public final class Replica implements Coordinator {
         });
     }
 
+    /** Notes that no call follows for a while. Requests then wait for the next one. */
+    void suspend() {
+        run(reader::suspend);
+    }
+
     /** @param failure empty if the snapshot is stored and the log truncated */
     void snapshotEnded(Optional<String> failure) {
         snapshotFailure = failure;
@@ -218,7 +223,7 @@ public final class Replica implements Coordinator {
     @Override
     public <T> CompletableFuture<Answer<T>> readLocally(Function<CoordinationState, T> query) {
         return ask(LOADING, request -> {
-            if (reader.condition() == Condition.UNREACHABLE) {
+            if (reader.condition() == Condition.UNREACHABLE || reader.condition() == Condition.DAMAGED) {
                 request.refuse(reader.obstacle().orElseThrow());
             } else {
                 whenServing(request, () -> state.answer(query, request.answer()));

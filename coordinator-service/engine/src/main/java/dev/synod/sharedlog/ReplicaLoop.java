@@ -6,13 +6,15 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The daemon threads of a replica. One calls the database. One ends the requests whose time is over while that call
@@ -31,21 +33,28 @@ public final class ReplicaLoop implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().name("synod-log").daemon().unstarted(this::run);
     private final ScheduledExecutorService background =
             Executors.newScheduledThreadPool(2, Thread.ofPlatform().name("synod-log-background").daemon().factory());
-    private final AtomicBoolean isStoring = new AtomicBoolean();
+    private final Semaphore storing = new Semaphore(1);
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    /** Set while the loop is to be suspended. It completes when the connection is closed, or the loop is resumed. */
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> suspension = new AtomicReference<>();
+
     private volatile boolean closing;
 
     private ReplicaLoop(ReplicaSettings settings, Supplier<? extends LogStore> stores, ReplicaListener listener) {
         this.settings = settings;
         this.stores = stores;
-        var random = new SplittableRandom(new SecureRandom().nextLong());
+        // No seed: processes that are restored from one checkpoint would draw the same marks.
+        var random = new SecureRandom();
         replica = new Replica(
-                settings, new Replica.Ports(NodeClock.MACHINE, random::nextLong, listener, this::store, this::wake));
+                settings, new Replica.Ports(NodeClock.MACHINE, random::nextLong, listener, this::store, this::resume));
     }
 
     /**
      * Starts a replica, and does not wait for the database.
      *
-     * @param stores returns a new store: one for the log, and one for each snapshot. The loop closes them
+     * @param stores returns a new store: one for the log after each suspension, and one for each snapshot. The loop
+     *     closes them
      */
     public static ReplicaLoop start(
             ReplicaSettings settings, Supplier<? extends LogStore> stores, ReplicaListener listener) {
@@ -60,22 +69,63 @@ public final class ReplicaLoop implements AutoCloseable {
         return replica;
     }
 
-    private void wake() {
+    /**
+     * Closes the connections, and waits for that. The next request resumes the loop. No session of this process may be
+     * open, since nobody is told of lost commits meanwhile.
+     */
+    public void suspend() {
+        var disconnected = new CompletableFuture<Boolean>();
+        var earlier = suspension.compareAndExchange(null, disconnected);
+        LockSupport.unpark(thread);
+        CompletableFuture.anyOf(earlier == null ? disconnected : earlier, ended).join();
+        storing.acquireUninterruptibly();
+        storing.release();
+    }
+
+    /** Lets the loop look for work, and connect again if it is suspended. */
+    public void resume() {
+        Optional.ofNullable(suspension.getAndSet(null)).ifPresent(waiting -> waiting.complete(false));
         LockSupport.unpark(thread);
     }
 
     private void run() {
-        try (var store = stores.get()) {
+        try {
             while (!closing) {
-                replica.nextCall().ifPresentOrElse(call -> gatherAfter(call.apply(store)), this::sleep);
+                var asked = suspension.get();
+                if (asked == null) {
+                    serve();
+                } else {
+                    asked.complete(true);
+                    LockSupport.park(this);
+                }
             }
             replica.stop("it has been closed");
+        } catch (UnappliedRowException unapplied) {
+            var why = String.valueOf(unapplied.getMessage());
+            LOG.log(Level.ERROR, "This instance has stopped reading the log in the database: " + why, unapplied);
+            replica.stop(why);
         } catch (RuntimeException | Error failure) {
             LOG.log(Level.ERROR, "This instance has stopped reading the log in the database", failure);
             replica.stop("it has stopped because of " + failure + ". Read its log, and restart it");
         } finally {
             background.shutdown();
+            ended.complete(true);
         }
+    }
+
+    private void serve() {
+        try (var store = stores.get()) {
+            while (isServing()) {
+                replica.nextCall().ifPresentOrElse(call -> gatherAfter(call.apply(store)), this::sleep);
+            }
+        }
+        if (!closing) {
+            replica.suspend();
+        }
+    }
+
+    private boolean isServing() {
+        return !closing && suspension.get() == null;
     }
 
     /**
@@ -94,13 +144,13 @@ public final class ReplicaLoop implements AutoCloseable {
 
     private void sleep() {
         long nanos = replica.dueNanos() - System.nanoTime();
-        if (!closing) { // the wait for the replica's lock may have used up the wake-up
+        if (isServing()) { // the wait for the replica's lock may have used up the wake-up
             LockSupport.parkNanos(this, nanos);
         }
     }
 
     private void store(StoredSnapshot snapshot) {
-        if (!isStoring.compareAndSet(false, true)) {
+        if (!storing.tryAcquire()) {
             return; // the next one takes its place
         }
         background.execute(() -> {
@@ -112,7 +162,7 @@ public final class ReplicaLoop implements AutoCloseable {
                 LOG.log(Level.WARNING, "The log in the database could not be truncated: " + failure.getMessage());
                 replica.snapshotEnded(Optional.ofNullable(failure.getMessage()));
             } finally {
-                isStoring.set(false);
+                storing.release();
             }
         });
     }
@@ -121,7 +171,7 @@ public final class ReplicaLoop implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        wake();
+        LockSupport.unpark(thread);
         try {
             thread.join();
             background.close();

@@ -29,6 +29,8 @@ public record ReplicaStatus(
         SERVING,
         /** The last call of the database has failed. Requests wait while the replica tries again. */
         UNREACHABLE,
+        /** The database answers, but lacks a row that the state needs. The replica tries again. */
+        DAMAGED,
         /** The log has a feature level that this release lacks. */
         OUTDATED,
         SEALED,

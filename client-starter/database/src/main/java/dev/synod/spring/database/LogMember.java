@@ -4,6 +4,7 @@ import dev.synod.client.SessionKeeper;
 import dev.synod.client.SynodClient;
 import dev.synod.embedded.EmbeddedSynodClient;
 import dev.synod.sharedlog.LogStoreException;
+import dev.synod.sharedlog.Replica;
 import dev.synod.sharedlog.ReplicaListener;
 import dev.synod.sharedlog.ReplicaLoop;
 import dev.synod.sharedlog.ReplicaSettings;
@@ -12,21 +13,30 @@ import dev.synod.sharedlog.jdbc.LogDatabase;
 import dev.synod.sharedlog.jdbc.UnusableDatabaseException;
 import dev.synod.spring.boot.DatabaseMode;
 import dev.synod.spring.boot.InvalidSettingException;
+import dev.synod.spring.boot.PhasedLifecycle;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This process as one of those that apply the log in the database. */
-final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
+/**
+ * This process as one of those that apply the log in the database. It is connected while the context runs, or from a
+ * bean's first request. So a checkpoint finds no connection.
+ */
+final class LogMember extends PhasedLifecycle implements DatabaseMode, ReplicaListener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogMember.class);
+
+    /** How long the start waits for the state, if the database answers. */
+    private static final long LOADING_SECONDS = 60;
 
     private final LogDatabase database;
     private final DatabaseKind kind;
     private final ReplicaSettings settings;
     private final boolean hasEndpoints;
-    private final boolean isModeSet;
+    private final BooleanSupplier isContextClosed;
     private volatile Optional<ReplicaLoop> loop = Optional.empty();
     private volatile Optional<SessionKeeper> session = Optional.empty();
     private volatile boolean isSealed;
@@ -37,12 +47,13 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
             DatabaseKind kind,
             ReplicaSettings settings,
             boolean hasEndpoints,
-            boolean isModeSet) {
+            BooleanSupplier isContextClosed) {
+        super(Integer.MIN_VALUE);
         this.database = database;
         this.kind = kind;
         this.settings = settings;
         this.hasEndpoints = hasEndpoints;
-        this.isModeSet = isModeSet;
+        this.isContextClosed = isContextClosed;
     }
 
     @Override
@@ -52,7 +63,7 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
 
     @Override
     public SynodClient connect(Supplier<SynodClient> cluster) {
-        check();
+        boolean hasAnswered = check();
         var next = hasEndpoints ? Optional.of(cluster.get()) : Optional.<SynodClient>empty();
         if (kind == DatabaseKind.MEMORY) {
             LOG.warn("Synod's database is an H2 in memory: this process has a cluster of its own, for development and"
@@ -62,32 +73,39 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
         }
         var started = ReplicaLoop.start(settings, () -> new JdbcLogStore(database), this);
         loop = Optional.of(started);
+        if (hasAnswered) {
+            requireState(started.replica());
+            suspendUnlessRunning();
+        }
         var here = EmbeddedSynodClient.over(started.replica(), () -> switch (started.replica().standing().condition()) {
-            case LOADING, SERVING, UNREACHABLE -> false;
+            case LOADING, SERVING, UNREACHABLE, DAMAGED -> false;
             case OUTDATED, SEALED, STOPPED -> true;
         });
         return next.map(there -> new SealSwitch(here, there, () -> isSealed).client()).orElse(here);
     }
 
-    private void check() {
-        // Other instances may use the endpoints, unless the log shows that this application has used its database.
-        boolean mayMeanCluster = hasEndpoints && !isModeSet;
+    /** Returns whether the database has answered. */
+    private boolean check() {
         try (var store = new JdbcLogStore(database)) {
             store.check();
-            mayMeanCluster &= store.read(1, 1).isEmpty();
+            return true;
         } catch (UnusableDatabaseException unusable) {
-            if (!mayMeanCluster) {
-                throw new InvalidSettingException(String.valueOf(unusable.getMessage()), unusable.remedy());
-            }
+            throw new InvalidSettingException(String.valueOf(unusable.getMessage()), unusable.remedy());
         } catch (LogStoreException away) {
             LOG.debug("Synod's log is not checked: {}", away.getMessage());
+            return false;
         }
-        if (mayMeanCluster) {
-            throw new InvalidSettingException(
-                    "synod.client.endpoints or a container names a cluster, but with"
-                            + " synod-spring-boot-starter-database this instance would use its database, and share no"
-                            + " lock with those that use the cluster",
-                    "Set synod.client.mode=sidecar for the cluster, or synod.client.mode=database.");
+    }
+
+    private void requireState(Replica replica) {
+        var status = replica.started().completeOnTimeout(replica.standing(), LOADING_SECONDS, TimeUnit.SECONDS).join();
+        boolean isLasting = switch (status.condition()) {
+            case LOADING, SERVING, UNREACHABLE -> false;
+            case SEALED -> !hasEndpoints;
+            case DAMAGED, OUTDATED, STOPPED -> true;
+        };
+        if (isLasting) {
+            throw new InvalidSettingException(status.obstacle().orElseThrow(), "Then start this application again.");
         }
     }
 
@@ -112,10 +130,32 @@ final class LogMember implements DatabaseMode, ReplicaListener, AutoCloseable {
         }
     }
 
-    /** Work may outlive the application's context, and its session must be renewed until then. */
+    @Override
+    protected synchronized void begin() {
+        loop.ifPresent(ReplicaLoop::resume);
+    }
+
+    /** If the context closes, its session stays open until the beans are destroyed. */
+    @Override
+    protected void end() {
+        if (!isContextClosed.getAsBoolean()) {
+            afterWork(this::suspendUnlessRunning);
+        }
+    }
+
+    private synchronized void suspendUnlessRunning() {
+        if (!isRunning()) {
+            loop.ifPresent(ReplicaLoop::suspend);
+        }
+    }
+
     @Override
     public void close() {
-        Runnable stop = () -> loop.ifPresent(ReplicaLoop::close);
+        afterWork(() -> loop.ifPresent(ReplicaLoop::close));
+    }
+
+    /** Work may outlive the application's context, and its session must be renewed until then. */
+    private void afterWork(Runnable stop) {
         session.ifPresentOrElse(keeper -> keeper.afterWork(stop), stop);
     }
 }

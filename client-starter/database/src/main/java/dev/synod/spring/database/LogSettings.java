@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.bind.Binder;
 
-/** Reads the settings by which an operator changes the log: its feature level, and that it was restored. */
+/** Reads the settings of the log: how to log in, its feature level, and that it was restored. */
 final class LogSettings {
 
     private static final String LEVEL = "synod.client.database.level";
@@ -21,6 +21,14 @@ final class LogSettings {
     static ReplicaSettings read(Binder binder, ReplicaSettings standard) {
         var raising = text(binder, LEVEL).map(LogSettings::level).map(standard::withLevel).orElse(standard);
         return text(binder, RESTORED).map(LogSettings::time).map(raising::restoredAt).orElse(raising);
+    }
+
+    /** A password may be empty, or have spaces at its ends. */
+    static OwnConnections.Login login(Binder binder) {
+        return new OwnConnections.Login(
+                text(binder, "synod.client.database.url"),
+                text(binder, "synod.client.database.username"),
+                Optional.ofNullable(binder.bind("synod.client.database.password", String.class).orElse(null)));
     }
 
     private static Optional<String> text(Binder binder, String name) {

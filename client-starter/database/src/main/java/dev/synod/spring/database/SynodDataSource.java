@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
- * Marks the {@code DataSource} whose database keeps Synod's log, if that is not the application's primary one. Give a
- * further bean {@code defaultCandidate = false}, so that Spring Boot still configures its own.
+ * Marks the {@code DataSource} from which Synod takes the connections for its log: one for good, and a second while it
+ * stores a snapshot. It needs no pool. Give a further bean {@code defaultCandidate = false}, so that Spring Boot still
+ * configures its own.
  */
 @Target({ElementType.METHOD, ElementType.PARAMETER, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -3,12 +3,14 @@ package dev.synod.spring.database;
 import dev.synod.client.SynodClient;
 import dev.synod.sharedlog.ReplicaSettings;
 import dev.synod.sharedlog.jdbc.LogDatabase;
+import dev.synod.sharedlog.jdbc.LogDatabase.Connector;
 import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.boot.SynodAutoConfiguration;
 import dev.synod.spring.boot.SynodConnectionDetails;
 import dev.synod.spring.boot.SynodProperties;
 import dev.synod.spring.jdbc.TableSchema;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
@@ -53,33 +56,48 @@ public final class SynodDatabaseAutoConfiguration {
             @SynodDataSource ObjectProvider<DataSource> marked,
             ObjectProvider<DataSource> all,
             SynodProperties settings,
-            ApplicationContext context) {
+            ConfigurableApplicationContext context) {
         var environment = context.getEnvironment();
+        var binder = Binder.get(environment);
+        boolean hasEndpoints = binder.bind("synod.client.endpoints", Bindable.listOf(String.class)).isBound()
+                || context.getBeanProvider(SynodConnectionDetails.class).stream()
+                        .anyMatch(details -> !details.endpoints().equals(settings.addresses()));
+        if (hasEndpoints && !binder.bind("synod.client.mode", String.class).isBound()) {
+            throw new InvalidSettingException(
+                    "synod.client.endpoints or a container names a cluster, but with"
+                            + " synod-spring-boot-starter-database this instance would use its database, and share no"
+                            + " lock with those that use the cluster",
+                    "Set synod.client.mode=sidecar for the cluster, or synod.client.mode=database.");
+        }
         var primary = Optional.ofNullable(all.getIfUnique());
         var chosen = Optional.ofNullable(marked.getIfUnique());
         var source = chosen.or(() -> primary).orElseThrow(() -> new InvalidSettingException(
                 "synod.client.mode is database, but the application has no DataSource, or several and no primary one",
                 "Set spring.datasource.url, or mark one DataSource with @SynodDataSource."));
-        var connector = OwnConnections.like(source)
-                .or(() -> chosen.map(own -> own::getConnection))
-                .orElseThrow(() -> new InvalidSettingException(
-                        "Synod needs connections beside the application's pool, and cannot tell how a "
-                                + source.getClass().getName() + " connects",
-                        "Define a DataSource for Synod alone, with @SynodDataSource and @Bean(defaultCandidate ="
-                                + " false). It needs three connections."));
+        var schema = TableSchema.of(LOG_TABLE, source, environment).name();
+        var login = LogSettings.login(binder);
+        var connector = chosen.isPresent() ? asItIs(source, login) : beside(source, login, schema.isPresent());
         // A renewal that gets no answer must leave time for another, over a new connection.
         var timeout = Math.clamp(settings.ttl().toMillis() / 3, SHORTEST_TIMEOUT_MILLIS, LONGEST_TIMEOUT_MILLIS);
-        var schema = TableSchema.of(LOG_TABLE, source, environment).name();
         var where = new LogDatabase(connector, schema, Duration.ofMillis(timeout));
         var kind = DatabaseKind.of(source);
         var log = new SynodTables(where, primary, environment, context).createAsAllowed(kind);
-        var binder = Binder.get(environment);
         var standard = context.getBeanProvider(ReplicaSettings.class).getIfAvailable(() -> ReplicaSettings.STANDARD);
-        var loop = LogSettings.read(binder, standard);
-        boolean hasEndpoints = binder.bind("synod.client.endpoints", Bindable.listOf(String.class)).isBound()
-                || context.getBeanProvider(SynodConnectionDetails.class).stream()
-                        .anyMatch(details -> !details.endpoints().equals(settings.addresses()));
-        return new LogMember(log, kind, loop, hasEndpoints, binder.bind("synod.client.mode", String.class).isBound());
+        return new LogMember(log, kind, LogSettings.read(binder, standard), hasEndpoints, context::isClosed);
+    }
+
+    private static Connector asItIs(DataSource marked, OwnConnections.Login login) {
+        if (login.isSet()) {
+            throw new InvalidSettingException(
+                    "synod.client.database.url, .username or .password is set, but a DataSource has @SynodDataSource",
+                    "Remove those settings, or the annotation.");
+        }
+        return marked::getConnection;
+    }
+
+    private static Connector beside(DataSource pool, OwnConnections.Login login, boolean isSchemaNamed) {
+        var own = OwnConnections.like(pool, login);
+        return new PoolComparison(pool, own, login.username().isPresent(), isSchemaNamed).checked();
     }
 
     /** A test has replaced the client, as {@code @SynodTest} does. It needs the other tables, if it has a database. */
@@ -91,7 +109,7 @@ public final class SynodDatabaseAutoConfiguration {
         return () -> all.ifUnique(source -> {
             var settings = context.getEnvironment();
             var log = new LogDatabase(
-                    OwnConnections.like(source).orElseGet(() -> source::getConnection),
+                    source::getConnection,
                     TableSchema.of(LOG_TABLE, source, settings).name(),
                     Duration.ofMillis(LONGEST_TIMEOUT_MILLIS));
             new SynodTables(log, Optional.of(source), settings, context).createAsAllowed(DatabaseKind.of(source));
@@ -108,6 +126,9 @@ public final class SynodDatabaseAutoConfiguration {
                     .registerPattern("dev/synod/liquibase/changelog.xml")
                     .registerPattern("dev/synod/flyway/*/*.sql");
             hints.proxies().registerJdkProxy(SynodClient.class);
+            for (var type : List.of(OwnConnections.HIKARI, OwnConnections.CREDENTIALS, OwnConnections.PROVIDER)) {
+                hints.reflection().registerTypeIfPresent(loader, type);
+            }
             hints.reflection()
                     .registerType(SynodClient.class, MemberCategory.INVOKE_PUBLIC_METHODS)
                     .registerTypeIfPresent(loader, "org.postgresql.PGConnection", MemberCategory.INVOKE_PUBLIC_METHODS);

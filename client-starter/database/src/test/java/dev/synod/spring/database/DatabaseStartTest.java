@@ -1,6 +1,9 @@
 package dev.synod.spring.database;
 
 import static dev.synod.spring.database.Databases.number;
+import static dev.synod.spring.database.Databases.schemaOf;
+import static dev.synod.spring.database.Starts.locks;
+import static dev.synod.spring.database.Starts.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,15 +11,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.synod.client.SynodClient;
 import dev.synod.client.SynodSession;
 import dev.synod.client.rest.RestSynodClient;
-import dev.synod.spring.boot.InvalidSettingException;
 import dev.synod.spring.database.Branch.Teller;
 import dev.synod.spring.fence.Postgres;
 import dev.synod.testreport.Ports;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
-import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +28,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.test.util.ReflectionTestUtils;
 
 /** What does an application meet at its start, with its database as it is? */
 @ExtendWith(OutputCaptureExtension.class)
@@ -36,32 +35,6 @@ import org.springframework.test.util.ReflectionTestUtils;
 class DatabaseStartTest {
 
     private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
-
-    private static void locks(String url, String... settings) {
-        try (var branch = Branch.start(url, List.of(), settings)) {
-            branch.locks().acquire("door", Duration.ofSeconds(30)).close();
-        }
-    }
-
-    /** The problem and the remedy, as the report of the failed start has them. */
-    private static AbstractStringAssert<?> refusal(String url, String... settings) {
-        try {
-            Branch.start(url, List.of(), settings).close();
-        } catch (RuntimeException failed) {
-            for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-                if (cause instanceof InvalidSettingException invalid) {
-                    return assertThat(invalid.getMessage() + ". " + ReflectionTestUtils.getField(invalid, "remedy"))
-                            .hasLineCount(1);
-                }
-            }
-            throw failed;
-        }
-        throw new AssertionError("it has started");
-    }
-
-    private static String schemaOf(String url) {
-        return url.substring(url.lastIndexOf('=') + 1);
-    }
 
     @Test
     void withoutTheRightToCreateItDemandsTheTablesAndThenEachRight() {
@@ -101,6 +74,16 @@ class DatabaseStartTest {
                         "select tablename from pg_tables where schemaname = current_schema", String.class))
                 .contains("synod_log", "synod_outbox")
                 .doesNotContain("synod_fence");
+    }
+
+    @Test
+    void anErrorThatLastsStopsTheStart() {
+        var url = Databases.postgres();
+
+        refusal(url.replace("/postgres?", "/nosuch?")).contains("database \"nosuch\" does not exist");
+        locks(url);
+        Databases.jdbc(url).execute("alter table synod_log rename column digest to checksum");
+        refusal(url).contains("column \"digest\" does not exist");
     }
 
     @Test
@@ -162,7 +145,7 @@ class DatabaseStartTest {
     /** The dependency may have come by accident, while other instances use the cluster. */
     @Test
     @Tag("long")
-    void endpointsNeedAModeUnlessTheLogIsInUse() {
+    void endpointsNeedAModeAlsoIfTheLogIsInUse() {
         var url = Databases.postgres();
         var endpoints = "synod.client.endpoints=127.0.0.1:" + Ports.free();
 
@@ -172,7 +155,7 @@ class DatabaseStartTest {
             assertThat(branch.bean(SynodClient.class)).isInstanceOf(RestSynodClient.class);
         }
         locks(url, endpoints, "synod.client.mode=database");
-        locks(url, endpoints);
+        refusal(url, endpoints).contains("synod.client.mode=sidecar", "synod.client.mode=database");
     }
 
     @Test

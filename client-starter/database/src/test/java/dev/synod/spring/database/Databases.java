@@ -30,6 +30,11 @@ final class Databases {
         return Postgres.url() + "?user=postgres&currentSchema=" + schema;
     }
 
+    /** The schema of a URL from {@link #postgres}. */
+    static String schemaOf(String url) {
+        return url.substring(url.lastIndexOf('=') + 1);
+    }
+
     static String mariaDb() {
         var database = name();
         new JdbcTemplate(MariaDb.shared()).execute("create database " + database);

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -168,6 +170,22 @@ abstract class LogStoreContract {
         assertThat(Databases.jdbc(url).queryForList("select n from synod_snapshot order by n", Long.class))
                 .containsExactly(4L, 6L);
         assertThat(append(store, ids.get(6)).getLast().id().number()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"head log snapshot", "log snapshot head", "snapshot log", "head"})
+    void emptiedTablesWorkAgainAfterEachStepOfTheCleaner(String order) {
+        appended(2);
+
+        for (var table : order.split(" ", -1)) {
+            Databases.jdbc(url).execute("truncate table synod_" + table);
+            store.check();
+            append(store, store.read(0, 100).getLast().id());
+            var last = store.read(0, 100).getLast().id();
+
+            assertThat(append(store, last)).hasSize(2);
+            assertThat(numbers()).isEqualTo(LongStream.rangeClosed(0, last.number() + 1).boxed().toList());
+        }
     }
 
     @Test

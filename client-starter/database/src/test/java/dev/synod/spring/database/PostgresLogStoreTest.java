@@ -80,6 +80,17 @@ class PostgresLogStoreTest extends LogStoreContract {
         }
     }
 
+    /** It creates the tables, fills them, and then adds their keys. */
+    @Test
+    void theEmptyLogOfARestoreUnderWayStaysEmpty() {
+        store.createTables();
+        var jdbc = Databases.jdbc(url);
+        jdbc.execute("truncate synod_log; alter table synod_log drop constraint synod_log_pkey");
+
+        assertThatThrownBy(() -> store.read(0, 1)).isInstanceOf(LogStoreException.class);
+        assertThat(jdbc.queryForList("select n from synod_log")).isEmpty();
+    }
+
     @Test
     void aFailureDoesNotShowThePassword() {
         try (var wrong = Databases.store("jdbc:nosuch://host/db?password=secret")) {

@@ -1,6 +1,8 @@
 package dev.synod.spring.jdbc;
 
+import dev.synod.api.sql.SchemaName;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -14,7 +16,7 @@ import org.springframework.util.StringUtils;
 public final class TableSchema {
 
     /** The schema in which a connection looks for a table without a schema's name. */
-    public static final TableSchema DEFAULT = new TableSchema(null);
+    public static final TableSchema DEFAULT = new TableSchema(null, "");
 
     /** The setting that names the schema. */
     public static final String SETTING = "synod.client.schema";
@@ -23,13 +25,17 @@ public final class TableSchema {
 
     private final @Nullable String name;
 
-    private TableSchema(@Nullable String name) {
+    /** What comes before a table's name in SQL. */
+    private final String prefix;
+
+    private TableSchema(@Nullable String name, String prefix) {
         this.name = name;
+        this.prefix = prefix;
     }
 
     /** The schema with this name, as it is written in SQL: with quotes if it needs them. */
     public static TableSchema named(String name) {
-        return new TableSchema(name.strip());
+        return new TableSchema(name.strip(), name.strip() + ".");
     }
 
     /**
@@ -37,14 +43,26 @@ public final class TableSchema {
      * otherwise {@link #DEFAULT}. So an application keeps the table that its running instances use.
      */
     public static TableSchema of(String table, DataSource database, Environment environment) {
-        return configured(Binder.get(environment).bind(SETTING, String.class).orElse(null))
-                .or(() -> configured(environment.getProperty(OF_HIBERNATE))
+        return configured(Binder.get(environment).bind(SETTING, String.class).orElse(null), database, environment)
+                .or(() -> configured(environment.getProperty(OF_HIBERNATE), database, environment)
                         .filter(schema -> DEFAULT.lacks(table, database) && !schema.lacks(table, database)))
                 .orElse(DEFAULT);
     }
 
-    private static Optional<TableSchema> configured(@Nullable String name) {
-        return Optional.ofNullable(name).filter(StringUtils::hasText).map(TableSchema::named);
+    private static Optional<TableSchema> configured(@Nullable String name, DataSource database, Environment settings) {
+        return Optional.ofNullable(name)
+                .filter(StringUtils::hasText)
+                .map(String::strip)
+                .map(text -> new TableSchema(text, inSql(new SchemaName(text), database, settings) + "."));
+    }
+
+    private static String inSql(SchemaName name, DataSource database, Environment settings) {
+        try (var connection = database.getConnection()) {
+            return name.inSql(connection);
+        } catch (SQLException | RuntimeException unreachable) {
+            boolean isLikeMySql = settings.getProperty("spring.datasource.url", "").matches(".*:(mysql|mariadb):.*");
+            return name.inSql(isLikeMySql ? "`" : "\"");
+        }
     }
 
     /** False if the database does not answer. */
@@ -52,14 +70,14 @@ public final class TableSchema {
         return new Table(database, this, table).state("1") == Table.State.MISSING;
     }
 
-    /** As it is written in SQL; empty for {@link #DEFAULT}. */
+    /** As it was given; empty for {@link #DEFAULT}. */
     public Optional<String> name() {
         return Optional.ofNullable(name);
     }
 
     /** The table's name in SQL. */
     public String qualify(String table) {
-        return name == null ? table : name + "." + table;
+        return prefix + table;
     }
 
     /** The schema's name, for a message about a missing table. Asks the database for that of {@link #DEFAULT}. */

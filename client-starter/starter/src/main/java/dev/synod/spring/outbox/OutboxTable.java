@@ -74,7 +74,9 @@ public final class OutboxTable {
 
     /** A topic's first committed rows. */
     List<OutboxRow.Entry> list(Connection connection, String topic, int limit) throws SQLException {
-        var sql = "select id, tag, event_count, size from " + rows + whereTopic(topic) + " order by id limit " + limit;
+        // In some of its modes, H2 has no "limit".
+        var first = Product.of(connection) == Product.H2 ? "fetch first " + limit + " rows only" : "limit " + limit;
+        var sql = "select id, tag, event_count, size from " + rows + whereTopic(topic) + " order by id " + first;
         return readingCommitted(connection, () -> query(connection, sql, row ->
                 new OutboxRow.Entry(new OutboxRow.Id(row.getLong(1), row.getLong(2)), row.getInt(3), row.getInt(4))));
     }
@@ -169,8 +171,9 @@ public final class OutboxTable {
         statement.setString(7, topic);
     }
 
+    /** Never empty: H2 with {@code MODE=Oracle} would take that for null. */
     private static String text(List<OutboxRow.Id> ids) {
-        return ids.stream().map(row -> row.id() + ":" + row.tag()).collect(joining(" "));
+        return ids.isEmpty() ? " " : ids.stream().map(row -> row.id() + ":" + row.tag()).collect(joining(" "));
     }
 
     private static List<OutboxRow.Id> ids(String text) {

@@ -62,7 +62,7 @@ public final class MariaDb implements ExecutionCondition {
     }
 
     /** The command that starts a server. */
-    static ProcessBuilder server(Path folder, int port) {
+    public static ProcessBuilder server(Path folder, int port) {
         return new ProcessBuilder(
                         PROGRAM.orElseThrow().toString(),
                         "--no-defaults",

@@ -46,13 +46,27 @@ public final class JdbcLogStore implements LogStore {
 
     @Override
     public List<Row> read(long from, int limit) {
-        return call(it -> rows(it, from, limit));
+        return call(it -> {
+            var rows = rows(it, from, limit);
+            if (from > 0 || !rows.isEmpty()) {
+                return rows;
+            }
+            refill(it);
+            return rows(it, from, limit);
+        });
+    }
+
+    /** Gives emptied tables the rows of new ones. A cleaner empties them one after the other, in any order. */
+    private static void refill(LogConnection connection) throws SQLException {
+        for (var statement : connection.dialect().refill()) {
+            untilNoConflict(connection, statement);
+        }
     }
 
     private static List<Row> rows(LogConnection connection, long from, int limit) throws SQLException {
         return connection.query(
                 "select n, mark, at, seen, digest, case when n > ? then entries end from synod_log"
-                        + " where n >= ? order by n limit ?",
+                        + " where n >= ? order by n " + connection.dialect().first("?"),
                 row -> new Row(
                         id(row),
                         row.getLong(3),
@@ -78,7 +92,11 @@ public final class JdbcLogStore implements LogStore {
             throw failure(failed, !wasRefused);
         }
         try {
-            return rows(connected, row.seen().number(), limit);
+            var rows = rows(connected, row.seen().number(), limit);
+            if (rows.size() < limit && rows.stream().noneMatch(found -> found.id().mark() == row.mark())) {
+                refill(connected); // without the row of synod_head, H2 and MySQL append nothing
+            }
+            return rows;
         } catch (SQLException failed) {
             throw failure(failed, true);
         }
@@ -110,7 +128,7 @@ public final class JdbcLogStore implements LogStore {
     @Override
     public Optional<StoredSnapshot> newestSnapshot() {
         return inBulk(it -> it.query(
-                        "select n, mark, state from synod_snapshot order by n desc limit 1",
+                        "select n, mark, state from synod_snapshot order by n desc " + it.dialect().first("1"),
                         row -> new StoredSnapshot(id(row), row.getBytes(3)))
                 .stream()
                 .findFirst());
@@ -135,14 +153,16 @@ public final class JdbcLogStore implements LogStore {
     @Override
     public void truncate(Duration kept) {
         inBulk(it -> {
-            var newest = it.query("select n from synod_snapshot order by n desc limit 2", row -> row.getLong(1));
+            var newest = it.query(
+                    "select n from synod_snapshot order by n desc " + it.dialect().first("2"), row -> row.getLong(1));
             if (newest.size() < 2) {
                 return false;
             }
             long before = newest.getLast();
             // The database's clock may have gone back, and the rows that stay must have no gap.
             var young = it.query(
-                    "select n from synod_log where n < ? and at > " + it.dialect().now + " - ? order by n limit 1",
+                    "select n from synod_log where n < ? and at > " + it.dialect().now + " - ? order by n "
+                            + it.dialect().first("1"),
                     row -> row.getLong(1),
                     before,
                     kept.toNanos() / 1_000);
@@ -159,22 +179,24 @@ public final class JdbcLogStore implements LogStore {
     /**
      * Tries each statement, without an effect.
      *
-     * @throws UnusableDatabaseException if the database is a standby or of another kind, or lacks a table or a right
-     * @throws LogStoreException if it does not answer
+     * @throws UnusableDatabaseException if the database answers, and a statement fails
+     * @throws LogStoreException in an outage
      */
     public void check() {
         var none = new RowId(-1, 0);
         try {
             call(it -> {
-                if (rows(it, 0, 1).isEmpty()) {
-                    throw new SQLException("synod_log has no row", "42S02");
-                }
+                rows(it, 0, 1);
                 insert(it, new NewRow(0, none, 0, NO_ENTRIES));
                 insert(it, new StoredSnapshot(none, NO_ENTRIES));
                 return delete(it, 0, 0);
             });
         } catch (LogStoreException failed) {
-            throw failed.getCause() instanceof UnusableDatabaseException unusable ? unusable : failed;
+            throw switch (failed.getCause()) {
+                case UnusableDatabaseException unusable -> unusable;
+                case SQLException answer when !Outages.includes(answer) -> UnusableDatabaseException.ofOther(answer);
+                case null, default -> failed;
+            };
         }
     }
 

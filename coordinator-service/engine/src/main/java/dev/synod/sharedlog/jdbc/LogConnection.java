@@ -1,5 +1,6 @@
 package dev.synod.sharedlog.jdbc;
 
+import dev.synod.api.sql.SchemaName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,8 +14,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A connection to a primary, in auto-commit, that waits for no answer without a limit. */
-record LogConnection(Connection jdbc, LogDialect dialect, String append, LogDatabase database) {
+/**
+ * A connection to a primary, in auto-commit, that waits for no answer without a limit.
+ *
+ * @param prefix what comes before the name of each of Synod's tables and functions: the schema and a dot, or nothing
+ */
+record LogConnection(Connection jdbc, LogDialect dialect, String append, String prefix) {
 
     /** Reads one row of an answer. */
     interface RowReader<T> {
@@ -53,7 +58,9 @@ record LogConnection(Connection jdbc, LogDialect dialect, String append, LogData
             var dialect = LogDialect.of(jdbc);
             jdbc.setNetworkTimeout(Runnable::run, (int) database.timeout().toMillis());
             jdbc.setAutoCommit(true);
-            var connection = new LogConnection(jdbc, dialect, dialect.prepare(jdbc), database);
+            var append = dialect.prepare(jdbc);
+            var prefix = database.schema().isEmpty() ? "" : new SchemaName(database.schema().get()).inSql(jdbc) + ".";
+            var connection = new LogConnection(jdbc, dialect, append, prefix);
             if (connection.query(dialect.isReadOnly, row -> row.getBoolean(1)).getFirst()) {
                 throw UnusableDatabaseException.ofStandby(null);
             }
@@ -70,13 +77,13 @@ record LogConnection(Connection jdbc, LogDialect dialect, String append, LogData
     }
 
     void execute(String sql, Object... parameters) throws SQLException {
-        try (var statement = jdbc.prepareStatement(database.qualify(sql))) {
+        try (var statement = jdbc.prepareStatement(qualify(sql))) {
             bind(statement, parameters).execute();
         }
     }
 
     <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) throws SQLException {
-        try (var statement = jdbc.prepareStatement(database.qualify(sql));
+        try (var statement = jdbc.prepareStatement(qualify(sql));
                 var answer = bind(statement, parameters).executeQuery()) {
             var rows = new ArrayList<T>();
             while (answer.next()) {
@@ -84,6 +91,10 @@ record LogConnection(Connection jdbc, LogDialect dialect, String append, LogData
             }
             return rows;
         }
+    }
+
+    private String qualify(String sql) {
+        return sql.replace(" synod_", " " + prefix + "synod_");
     }
 
     private static PreparedStatement bind(PreparedStatement statement, Object... parameters) throws SQLException {
@@ -94,8 +105,8 @@ record LogConnection(Connection jdbc, LogDialect dialect, String append, LogData
     }
 
     void close() {
-        try {
-            jdbc.close();
+        try (jdbc) {
+            dialect.release(jdbc);
         } catch (SQLException broken) {
             // It has no transaction, so nothing is lost with it.
         }

@@ -2,6 +2,10 @@ package dev.synod.sharedlog.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * What differs between the databases. Each appends in one statement, which locks {@code synod_head} until its commit:
@@ -68,6 +72,31 @@ enum LogDialect {
         };
     }
 
+    /** The clause for the first rows of an answer. In some of its modes, H2 has no {@code limit}. */
+    String first(String rows) {
+        return this == MYSQL ? "limit " + rows : "fetch first " + rows + " rows only";
+    }
+
+    /**
+     * The statements that give empty tables their first rows, and change no others. In PostgreSQL they fail while the
+     * table lacks its primary key: a restore adds that after the rows, and would find theirs twice.
+     */
+    List<String> refill() {
+        var origin = "insert into synod_log (n, mark, at, seen, digest, entries) select 0, 0, 0, 0, 0, ";
+        return switch (this) {
+            case POSTGRESQL -> List.of(
+                    origin + "'' where not exists (select 1 from synod_log) on conflict (n) do nothing");
+            case H2 -> List.of(
+                    "insert into synod_head (id, n) select 0, coalesce((select max(n) from synod_log), 0)"
+                            + " where not exists (select 1 from synod_head)",
+                    origin + "X'' from final table (update synod_head set n = 0"
+                            + " where not exists (select 1 from synod_log))");
+            case MYSQL -> List.of(
+                    "insert ignore into synod_head (n) values (0)",
+                    origin + "'' from synod_head h left join synod_log l on l.n >= 0 where l.n is null");
+        };
+    }
+
     /**
      * Makes a connection ready, and returns the text that appends over it. In PostgreSQL, nothing may stay in the
      * session: behind a pooler, other clients get it too.
@@ -82,10 +111,34 @@ enum LogDialect {
         connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         if (this == MYSQL) {
             try (var statement = connection.createStatement()) {
+                refuseStatementLog(statement);
                 statement.execute("set session innodb_lock_wait_timeout = 2");
             }
         }
         return append;
+    }
+
+    /** InnoDB writes nothing in READ COMMITTED if the binary log has statements. Later versions may lack a variable. */
+    private static void refuseStatementLog(Statement statement) throws SQLException {
+        var values = new HashSet<String>();
+        try (var answer = statement.executeQuery(
+                "show variables where variable_name in ('log_bin', 'sql_log_bin', 'binlog_format')")) {
+            while (answer.next()) {
+                values.add(answer.getString(2));
+            }
+        }
+        if (values.equals(Set.of("ON", "STATEMENT"))) {
+            throw UnusableDatabaseException.ofStatementLog();
+        }
+    }
+
+    /** Undoes what a pool would not, before it gives the connection to others. */
+    void release(Connection connection) throws SQLException {
+        if (this == MYSQL) {
+            try (var statement = connection.createStatement()) {
+                statement.execute("set session innodb_lock_wait_timeout = default");
+            }
+        }
     }
 
     /** By name, since the driver is the application's. */

@@ -47,7 +47,24 @@ public final class UnusableDatabaseException extends IllegalStateException {
                 cause);
     }
 
-    /** Empty if the failure may pass by itself. */
+    static UnusableDatabaseException ofStatementLog() {
+        return new UnusableDatabaseException(
+                "the database has binlog_format=STATEMENT, with which it refuses the statements of Synod's log",
+                "Set binlog_format to MIXED or ROW.",
+                false,
+                null);
+    }
+
+    /** For a failure that is no outage, and has no known remedy. */
+    static UnusableDatabaseException ofOther(SQLException failure) {
+        return new UnusableDatabaseException(
+                "Synod cannot use its log in the database (" + said(failure) + ")",
+                "Mend that cause, since it does not pass by itself.",
+                false,
+                failure);
+    }
+
+    /** Empty unless the failure has a known remedy. The statement then had no effect. */
     static Optional<UnusableDatabaseException> of(SQLException failure) {
         var state = String.valueOf(failure.getSQLState());
         if (MISSING.contains(state)) {
@@ -79,7 +96,7 @@ public final class UnusableDatabaseException extends IllegalStateException {
     }
 
     /** The first line of a driver's message. An address may have a password, so it is left out. */
-    static String said(SQLException failure) {
+    public static String said(Exception failure) {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("")
                 .replaceAll("jdbc:\\S+", "its URL")
                 .replace("; SQL statement:", "");
