@@ -35,7 +35,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p>The method reads what the last holder has committed. JPA entities that its thread has loaded before the grant, in
  * a web request or in the caller's transaction, are refreshed and stay attached. So are their loaded collections.
  * Hibernate's second-level cache is bypassed. An entity with unflushed changes is never overwritten: if its row has
- * changed too, the call fails with {@code OptimisticLockingFailureException} before the method begins.
+ * changed too, the call fails with {@code OptimisticLockingFailureException} before the method begins. A refreshed
+ * entity keeps its {@code @Version}, so JPA rejects a write to it if its row has changed: see {@link #refreshVersions}.
  *
  * <p>What cannot be made fresh fails the call before the method begins, and the message names the remedy: more than
  * 1,000 loaded entities, or a caller's transaction with REPEATABLE READ (the default of MySQL and MariaDB) that has
@@ -113,6 +114,14 @@ public @interface DistributedLock {
      * open is refreshed or refused: for a method that reads nothing from the caller's database. Default: true.
      */
     boolean refresh() default true;
+
+    /**
+     * Whether refreshed entities also get the {@code @Version} of their rows, so that they can be written. Set it only
+     * if neither the method nor its caller writes what was computed before the lock. Default: they keep their version.
+     *
+     * <p>An entity with an optimistic {@code LockModeType} always keeps it.
+     */
+    boolean refreshVersions() default false;
 
     /** What a call does if the lock is not free in time. Default: it throws {@code LockUnavailableException}. */
     Otherwise otherwise() default Otherwise.FAIL;

@@ -6,6 +6,8 @@ import dev.synod.client.SynodException;
 import dev.synod.spring.NotLeaderException;
 import dev.synod.spring.aop.CallOrigin;
 import dev.synod.spring.fence.StaleFencingTokenException;
+import dev.synod.spring.transaction.LockingRequest;
+import jakarta.persistence.OptimisticLockException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -19,6 +21,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -110,6 +113,26 @@ public final class SynodWebAutoConfiguration {
         @ExceptionHandler(StaleFencingTokenException.class)
         ProblemDetail stale() {
             return takenOver();
+        }
+    }
+
+    /** A request that has waited for a lock often has an entity with an old version. Other requests are left alone. */
+    @RestControllerAdvice
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @ConditionalOnClass(
+            name = {"jakarta.persistence.OptimisticLockException", "org.springframework.dao.DataAccessException"})
+    static class OldVersionHandler {
+
+        /** Spring also calls it if the conflict is only the cause. It goes on if it gets its exception back. */
+        @ExceptionHandler({OptimisticLockingFailureException.class, OptimisticLockException.class})
+        ProblemDetail changed(Exception thrown) throws Exception {
+            boolean isConflict =
+                    thrown instanceof OptimisticLockingFailureException || thrown instanceof OptimisticLockException;
+            if (!isConflict || !LockingRequest.isCurrent()) {
+                throw thrown;
+            }
+            return ProblemDetail.forStatusAndDetail(
+                    HttpStatus.CONFLICT, "Another request or job has changed the same meanwhile. Try again.");
         }
     }
 

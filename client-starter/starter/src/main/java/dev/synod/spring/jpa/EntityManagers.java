@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.hibernate.Session;
+import org.hibernate.Version;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -27,6 +30,9 @@ public final class EntityManagers {
     /** The session's property with the tokens that were stored before it last read its entities. */
     private static final String TOKENS = EntityManagers.class.getName() + ".TOKENS";
 
+    private static final int NEWEST_TESTED = 7;
+    private static final Pattern MAJOR = Pattern.compile("\\d{1,2}(?=\\.)");
+
     private EntityManagers() {}
 
     public static boolean isOne(Object resource) {
@@ -41,14 +47,29 @@ public final class EntityManagers {
      * @throws IllegalStateException if they cannot
      * @throws org.springframework.dao.OptimisticLockingFailureException if it would overwrite unflushed changes
      */
-    public static void refresh(Object resource, Map<String, Long> tokens, String remedy) {
+    public static void refresh(Object resource, Map<String, Long> tokens, Versions versions, String remedy) {
         var session = hibernate(resource).orElseThrow(() -> new IllegalStateException("the lock is acquired while an"
                 + " EntityManager is open, and only Hibernate's entities can be refreshed. " + remedy));
         bypassCache(session);
-        EntityRefresh.of((SessionImplementor) session, remedy);
+        if (isTestedRelease()) {
+            EntityRefresh.of((SessionImplementor) session, versions, remedy);
+        } else if (((Session) session).getStatistics().getEntityCount() > 0) {
+            throw new IllegalStateException("entities were loaded before the lock or the fencing token, and this"
+                    + " release of Synod cannot refresh those of Hibernate " + Version.getVersionString() + ". "
+                    + remedy);
+        }
         var known = knownTokens(session);
         known.putAll(tokens);
         session.setProperty(TOKENS, known);
+    }
+
+    /**
+     * A refresh changes Hibernate's inner state, whose meaning may differ in the next major release. In a shaded jar,
+     * Hibernate 6 does not know its own number.
+     */
+    private static boolean isTestedRelease() {
+        var major = MAJOR.matcher(Version.getVersionString());
+        return !major.lookingAt() || Integer.parseInt(major.group()) <= NEWEST_TESTED;
     }
 
     /** Whether it is Hibernate's, and was not refreshed since one of these tokens was stored. */
@@ -66,7 +87,7 @@ public final class EntityManagers {
 
     /** Returns its connection to the pool, unless a transaction or an open stream of results uses it. */
     public static void releaseIdleConnection(Object resource) {
-        var session = hibernate(resource);
+        var session = hibernate(resource).filter(any -> isTestedRelease());
         if (session.isPresent() && !((SessionImplementor) session.get()).isTransactionInProgress()) {
             var connection = ((SessionImplementor) session.get()).getJdbcCoordinator().getLogicalConnection();
             if (!connection.getResourceRegistry().hasRegisteredResources()) {

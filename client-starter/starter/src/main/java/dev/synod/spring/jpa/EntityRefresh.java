@@ -32,7 +32,7 @@ final class EntityRefresh {
     private EntityRefresh() {}
 
     /** Changes no entity if it throws. */
-    static void of(SessionImplementor session, String remedy) {
+    static void of(SessionImplementor session, Versions versions, String remedy) {
         var entries = entries(session);
         if (entries.size() > MOST) {
             throw new IllegalStateException("the EntityManager has loaded " + entries.size() + " entities before the"
@@ -42,7 +42,7 @@ final class EntityRefresh {
         if (!entries.isEmpty()) {
             session.doWork(connection -> {
                 try (var second = secondSession(session, connection)) {
-                    refresh(entries, new Sessions(session, second.unwrap(SessionImplementor.class)), remedy);
+                    refresh(entries, new Sessions(session, second.unwrap(SessionImplementor.class)), versions, remedy);
                 } catch (SQLGrammarException unreadable) {
                     throw new IllegalStateException("an entity that was loaded before the lock cannot be read by its"
                             + " id, so it cannot be refreshed. Detach it first. " + remedy, unreadable);
@@ -85,10 +85,11 @@ final class EntityRefresh {
         return second;
     }
 
-    private static void refresh(List<Map.Entry<Object, EntityEntry>> entries, Sessions sessions, String remedy) {
+    private static void refresh(
+            List<Map.Entry<Object, EntityEntry>> entries, Sessions sessions, Versions versions, String remedy) {
         loadMissing(entries, sessions.second());
         var entities = entries.stream()
-                .map(one -> new LoadedEntity(one.getKey(), one.getValue(), sessions))
+                .map(one -> new LoadedEntity(one.getKey(), one.getValue(), sessions, versions))
                 .toList();
         var collections = entities.stream().flatMap(entity -> entity.collections().stream()).toList();
         // Otherwise a batch would also read the collections that the caller has never opened.

@@ -5,6 +5,7 @@ import static org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer.UNFETCH
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.hibernate.LockMode;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.Status;
@@ -28,16 +29,17 @@ final class LoadedEntity {
     private final @Nullable Object[] loaded;
     private final @Nullable Object[] stored;
     private final boolean isDeleted;
+    private final boolean keepsVersion;
     private final List<LoadedCollection> collections = new ArrayList<>();
 
     /** The attributes that the application has changed. */
     private final BitSet unflushed = new BitSet();
 
-    /** The attributes that have changed in the database. */
+    /** The attributes that have changed in the database, without a version that the entity keeps. */
     private final BitSet changed = new BitSet();
 
     /** The second session must have tried to load it. */
-    LoadedEntity(Object entity, EntityEntry entry, Sessions sessions) {
+    LoadedEntity(Object entity, EntityEntry entry, Sessions sessions, Versions versions) {
         this.entity = entity;
         this.entry = entry;
         this.sessions = sessions;
@@ -55,6 +57,12 @@ final class LoadedEntity {
                 changed.set(i, !before.equals(sessions.columns(stored[i], types[i])));
                 findCollections(types[i], current[i], loaded[i], isDeleted ? null : stored[i]);
             }
+        }
+        keepsVersion = versions == Versions.KEEP
+                || entry.getLockMode() == LockMode.OPTIMISTIC
+                || entry.getLockMode() == LockMode.OPTIMISTIC_FORCE_INCREMENT;
+        if (keepsVersion && persister.isVersioned()) {
+            changed.clear(persister.getVersionMapping().getVersionAttribute().getStateArrayPosition());
         }
     }
 
@@ -116,15 +124,21 @@ final class LoadedEntity {
                         .filter(this::isWritten)
                         .anyMatch(i -> !sessions.isStoredAs(loaded[i], stored[i], persister.getPropertyTypes()[i]));
         if ((hasRowChanged && hasUnflushedChanges()) || collections.stream().anyMatch(LoadedCollection::hasConflict)) {
-            throw new ObjectOptimisticLockingFailureException(
-                    persister.getEntityName(),
-                    entry.getId(),
-                    "the entity " + persister.getEntityName() + " with id " + entry.getId() + " was changed before the"
-                            + " lock was granted, and has changed in the database too. Change it under the lock, or"
-                            + " repeat the whole transaction",
-                    null);
+            throw conflict("was changed before the lock was granted, and has changed in the database too. Change it"
+                    + " under the lock, or repeat the whole transaction");
+        }
+        if (hasRowChanged && !isDeleted && keepsVersion && persister.optimisticLockStyle().isAllOrDirty()) {
+            throw conflict("has changed in the database since it was loaded. Its columns are its version, so it cannot"
+                    + " get their values and keep that. Load it under the lock, repeat the whole transaction, or set"
+                    + " @DistributedLock(refreshVersions = true)");
         }
         collections.forEach(collection -> collection.requireUpdatable(remedy));
+    }
+
+    private RuntimeException conflict(String problem) {
+        var name = persister.getEntityName();
+        return new ObjectOptimisticLockingFailureException(
+                name, entry.getId(), "the entity " + name + " with id " + entry.getId() + " " + problem, null);
     }
 
     /** Copies what has changed in the database. */
@@ -143,7 +157,8 @@ final class LoadedEntity {
         });
         if (isClean && persister.isMutable()) {
             var lock = entry.getLockMode();
-            entry.postUpdate(entity, entry.getLoadedState(), persister.getVersion(entity));
+            var version = keepsVersion ? entry.getVersion() : persister.getVersion(entity);
+            entry.postUpdate(entity, entry.getLoadedState(), version);
             entry.setLockMode(lock); // this transaction has not written the row
         }
     }
@@ -155,8 +170,15 @@ final class LoadedEntity {
                     .setEntity(entity)
                     .setId(entry.getId())
                     .setPersister(persister);
-            persister.getFactory().getEventEngine().getListenerRegistry().getEventListenerGroup(EventType.POST_LOAD)
-                    .fireEventOnEachListener(event, PostLoadEventListener::onPostLoad);
+            var lock = entry.getLockMode();
+            entry.setLockMode(LockMode.NONE); // Hibernate's own listener would force another increment
+            try {
+                persister.getFactory().getEventEngine().getListenerRegistry()
+                        .getEventListenerGroup(EventType.POST_LOAD)
+                        .fireEventOnEachListener(event, PostLoadEventListener::onPostLoad);
+            } finally {
+                entry.setLockMode(lock);
+            }
         }
     }
 }

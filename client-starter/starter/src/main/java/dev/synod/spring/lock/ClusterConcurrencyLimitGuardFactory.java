@@ -10,6 +10,7 @@ import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.transaction.LockUse;
 import java.lang.reflect.Method;
+import java.util.Optional;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /** Creates the guards of methods with {@link ClusterConcurrencyLimit}. Each call needs a permit of one lock. */
@@ -34,7 +35,7 @@ public final class ClusterConcurrencyLimitGuardFactory implements MethodGuardFac
                 name(annotation.name(), method),
                 permits(annotation.limit(), method),
                 context.texts().duration("waitAtMost", annotation.waitAtMost(), method),
-                new LockSource.Handling(false, false),
+                new LockSource.Handling(Optional.empty(), false),
                 context);
         // No parameter receives the permit: a HeldLock is that of @DistributedLock.
         return new InvocationRules(

@@ -12,8 +12,10 @@ import dev.synod.spring.aop.MethodGuard;
 import dev.synod.spring.aop.MethodGuardFactory;
 import dev.synod.spring.aop.MisusedAnnotationException;
 import dev.synod.spring.aop.RefreshAdvisor;
+import dev.synod.spring.jpa.Versions;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -41,10 +43,23 @@ public final class DistributedLockGuardFactory implements MethodGuardFactory {
         var wait = context.texts().duration("waitAtMost", annotation.waitAtMost(), method);
         warnOfLostRepeats(method, options.lockDelay(), wait);
         // Without a wait, the next call at another instance could find the lock still taken, and skip its work.
-        var handling = new LockSource.Handling(RefreshAdvisor.isWanted(method), wait.compareTo(Duration.ZERO) > 0);
+        var handling = new LockSource.Handling(refresh(annotation, method), wait.compareTo(Duration.ZERO) > 0);
         var source = new LockSource(name, options, wait, handling, context);
         return new InvocationRules(annotation.otherwise(), annotation.fallback(), annotation.whenLost(), HeldLock.class)
                 .guard(method, target, source);
+    }
+
+    private static Optional<Versions> refresh(DistributedLock annotation, Method method) {
+        if (RefreshAdvisor.isWanted(method)) {
+            return Optional.of(annotation.refreshVersions() ? Versions.REFRESH : Versions.KEEP);
+        }
+        if (annotation.refreshVersions()) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has refreshVersions = true, but a lock with refresh = false or mode = PERMIT refreshes nothing",
+                    "Remove one of these attributes.");
+        }
+        return Optional.empty();
     }
 
     /** The same expiry abandons a run and begins the delay. The next attempt would end without the lock. */

@@ -11,6 +11,7 @@ import dev.synod.spring.aop.LeaseSource;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.aop.RunningCalls;
 import dev.synod.spring.aop.WorkResult;
+import dev.synod.spring.jpa.Versions;
 import dev.synod.spring.transaction.LockUse;
 import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
@@ -40,8 +41,12 @@ public final class LockSource implements LeaseSource {
         threads = context.threads();
     }
 
-    /** What happens after the grant, and at the release. */
-    record Handling(boolean protectsData, boolean releasesInBackground) {}
+    /**
+     * What happens after the grant, and at the release.
+     *
+     * @param refresh empty if the lock protects no data
+     */
+    record Handling(Optional<Versions> refresh, boolean releasesInBackground) {}
 
     /** What all annotations that acquire locks have in common. */
     public record Context(
@@ -53,8 +58,8 @@ public final class LockSource implements LeaseSource {
         running.begin();
         Optional<LockUse> held = Optional.empty();
         try {
-            held = handling.protectsData()
-                    ? locks.get().tryAcquireForData(lock, options, wait)
+            held = handling.refresh().isPresent()
+                    ? locks.get().tryAcquireForData(lock, options, wait, handling.refresh().get())
                     : locks.get().tryAcquireForCall(lock, options, wait);
             if (handling.releasesInBackground()) {
                 held.ifPresent(LockUse::allowBackgroundRelease);

@@ -1,6 +1,7 @@
 package dev.synod.spring.transaction;
 
 import dev.synod.spring.jpa.EntityManagers;
+import dev.synod.spring.jpa.Versions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class EarlierReads {
     /** As Spring has bound them to the thread. Each is removed when it has been refreshed. */
     private final Set<Object> resources = ConcurrentHashMap.newKeySet();
 
+    /** The entity managers that were refreshed without their versions. A call that shares the lock may want those. */
+    private final Set<Object> withOldVersions = ConcurrentHashMap.newKeySet();
+
     private EarlierReads() {}
 
     private static boolean isPresent(String... types) {
@@ -65,7 +69,7 @@ public final class EarlierReads {
 
     /** Whether the current thread has a lock under which it must read what the last holder has committed. */
     public static boolean isUnderLock() {
-        return ofNewestLock().isPresent();
+        return newestLock().isPresent();
     }
 
     /**
@@ -81,14 +85,12 @@ public final class EarlierReads {
 
     /** As {@link #refresh()}, and also refreshes what was loaded before these tokens were in their guard rows. */
     public static void refresh(Map<String, Long> tokens) {
-        var earlier = ofNewestLock().orElseGet(EarlierReads::new).resources;
+        var lock = newestLock();
+        var earlier = lock.flatMap(use -> use.hold().earlierReads()).orElseGet(EarlierReads::new);
         for (var resource : bound()) {
-            boolean isOlderThanGrant = earlier.contains(resource);
+            boolean isOlderThanGrant = earlier.resources.contains(resource);
             if (isEntityManager(resource)) {
-                if (isOlderThanGrant || EntityManagers.isOlderThan(resource, tokens)) {
-                    EntityManagers.refresh(resource, tokens, REMEDY_OF_JPA);
-                    earlier.remove(resource);
-                }
+                earlier.refreshEntities(resource, tokens, lock.map(LockUse::versions).orElse(Versions.KEEP));
             } else if (isOlderThanGrant && UnsynchronizedTransactions.isOfMessages(resource)) {
                 UnsynchronizedTransactions.requireNotAlone();
             } else if (isOlderThanGrant) {
@@ -100,11 +102,23 @@ public final class EarlierReads {
         }
     }
 
-    private static Optional<EarlierReads> ofNewestLock() {
+    private void refreshEntities(Object resource, Map<String, Long> tokens, Versions versions) {
+        boolean lacksVersions = versions == Versions.REFRESH && withOldVersions.remove(resource);
+        if (lacksVersions || resources.contains(resource) || EntityManagers.isOlderThan(resource, tokens)) {
+            EntityManagers.refresh(resource, tokens, versions, REMEDY_OF_JPA);
+            resources.remove(resource);
+            if (versions == Versions.KEEP) {
+                withOldVersions.add(resource);
+            }
+        }
+    }
+
+    /** The newest that protects data. */
+    private static Optional<LockUse> newestLock() {
         for (var uses = LockUse.ofThread().descendingIterator(); uses.hasNext(); ) {
-            var earlier = uses.next().hold().earlierReads();
-            if (earlier.isPresent()) {
-                return earlier;
+            var use = uses.next();
+            if (use.hold().earlierReads().isPresent()) {
+                return Optional.of(use);
             }
         }
         return Optional.empty();

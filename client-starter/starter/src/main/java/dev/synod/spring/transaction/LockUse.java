@@ -2,6 +2,7 @@ package dev.synod.spring.transaction;
 
 import dev.synod.client.HeldLock;
 import dev.synod.client.TimedHold;
+import dev.synod.spring.jpa.Versions;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class LockUse implements HeldLock {
     private final Deque<LockUse> thread;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile boolean isSharedByContext;
+    private volatile Versions versions = Versions.KEEP;
 
     /**
      * A use that the current thread has from now on.
@@ -80,6 +82,16 @@ public final class LockUse implements HeldLock {
 
     SharedHold hold() {
         return hold;
+    }
+
+    /** Notes that this user must read what the last holder has committed. */
+    void protectData(Versions wanted) {
+        versions = wanted;
+        hold.noteEarlierReads();
+    }
+
+    Versions versions() {
+        return versions;
     }
 
     /** Whether its user has released it. */

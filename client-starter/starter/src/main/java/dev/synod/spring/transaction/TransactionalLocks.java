@@ -7,6 +7,7 @@ import dev.synod.client.LockOptions.Mode;
 import dev.synod.client.LockUnavailableException;
 import dev.synod.client.Locks;
 import dev.synod.client.Timers;
+import dev.synod.spring.jpa.Versions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,13 +99,13 @@ public final class TransactionalLocks implements Locks {
     }
 
     /** The same for a call that will use {@link EarlierReads#refresh} when its transaction has begun. */
-    public Optional<LockUse> tryAcquireForData(String lock, LockOptions options, Duration wait) {
-        return tryAcquireForCall(lock, options, wait).map(use -> prepared(use, use.hold()::noteEarlierReads));
+    public Optional<LockUse> tryAcquireForData(String lock, LockOptions options, Duration wait, Versions versions) {
+        return tryAcquireForCall(lock, options, wait).map(use -> prepared(use, () -> use.protectData(versions)));
     }
 
     private static HeldLock refreshed(LockUse use) {
         return prepared(use, () -> {
-            use.hold().noteEarlierReads();
+            use.protectData(Versions.KEEP);
             EarlierReads.refresh();
         });
     }
@@ -199,6 +200,7 @@ public final class TransactionalLocks implements Locks {
         var hold = parts.size() == 1
                 ? parts.get(0)
                 : new SharedHold(cluster, new JoinedHolds(name, parts), names, options, released -> {});
+        LockingRequest.note();
         return Optional.of(new LockUse(name, hold, isOfCall));
     }
 

@@ -3,7 +3,7 @@
  *
  * <p>Door: {@link TransactionEnd}, {@link TransactionalLocks}, {@link ListenerPhase}, {@link JdbcTransactions},
  * {@link EarlierReads}, {@link CommitGuard}. Imports: {@code client}, {@code spring.jpa}, {@code spring.jdbc};
- * Spring's transactions and JDBC, PostgreSQL's driver and Reactor, which all may be absent.
+ * Spring's transactions and JDBC, its web requests, PostgreSQL's driver and Reactor, which all may be absent.
  *
  * <p>Read first: {@link TransactionEnd}, then {@link TransactionTasks}.
  */

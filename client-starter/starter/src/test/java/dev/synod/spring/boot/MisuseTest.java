@@ -93,6 +93,7 @@ class MisuseTest {
                 of(SkippingListener.class, SkippingListener::new, "is a message listener"),
                 of(ScheduledRequest.class, ScheduledRequest::new, "answers web requests and is @Scheduled"),
                 of(NoPermits.class, NoPermits::new, "permits is 3"),
+                of(NoRefresh.class, NoRefresh::new, "has refreshVersions = true, but"),
                 of(LongDelay.class, LongDelay::new, "the lock delay is PT2M"),
                 of(NoLimit.class, NoLimit::new, "has limit = 0"),
                 of(UnnamedLimit.class, UnnamedLimit::new, "has an annotation without a name"),
@@ -353,6 +354,11 @@ class MisuseTest {
 
     static class NoPermits {
         @DistributedLock(name = "a", permits = 3)
+        public void build() {}
+    }
+
+    static class NoRefresh {
+        @DistributedLock(name = "a", refresh = false, refreshVersions = true)
         public void build() {}
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.client.LeaseLostException;
 import dev.synod.client.LockUnavailableException;
@@ -9,6 +10,7 @@ import dev.synod.spring.DistributedLock;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.Otherwise;
 import dev.synod.spring.fence.StaleFencingTokenException;
+import jakarta.persistence.OptimisticLockException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -42,6 +45,7 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
+import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -109,6 +113,24 @@ class WebConflictTest {
         Check check = answer -> answer.expectStatus().isOk();
         run(new WebApplicationContextRunner().withUserConfiguration(Servlets.class), path, check);
         run(new ReactiveWebApplicationContextRunner().withUserConfiguration(Flux.class), path, check);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/old-version", "/old-version-at-flush"})
+    void anOldVersionIsAConflictInARequestThatHasTakenALock(String path) {
+        var application = new WebApplicationContextRunner().withUserConfiguration(Servlets.class);
+        run(application, path + "?locks=true", this::assertConflict);
+
+        assertThatThrownBy(() -> run(application, path + "?locks=false", this::assertConflict))
+                .hasStackTraceContaining("the account of anna has changed");
+    }
+
+    @Test
+    void unlessTheApplicationHasGivenItAnotherStatus() {
+        run(
+                new WebApplicationContextRunner().withUserConfiguration(Servlets.class),
+                "/old-version-wrapped",
+                answer -> answer.expectStatus().isEqualTo(HttpStatus.PRECONDITION_FAILED));
     }
 
     private void assertConflict(WebTestClient.ResponseSpec answer) {
@@ -189,6 +211,9 @@ class WebConflictTest {
 
         @LeaderOnly(value = "anna", otherwise = Otherwise.SKIP)
         public void tidy() {}
+
+        @DistributedLock("numbers")
+        public void nextNumber() {}
     }
 
     @RestController
@@ -203,6 +228,29 @@ class WebConflictTest {
         @GetMapping("/service")
         public void service() {
             ledger.book();
+        }
+
+        @GetMapping("/old-version")
+        public void oldVersion(boolean locks) {
+            if (locks) {
+                ledger.nextNumber();
+            }
+            throw new OptimisticLockingFailureException("the account of anna has changed");
+        }
+
+        @GetMapping("/old-version-at-flush")
+        public void oldVersionAtFlush(boolean locks) {
+            if (locks) {
+                ledger.nextNumber();
+            }
+            throw new OptimisticLockException("the account of anna has changed");
+        }
+
+        @GetMapping("/old-version-wrapped")
+        public void oldVersionWrapped() {
+            ledger.nextNumber();
+            throw new ResponseStatusException(
+                    HttpStatus.PRECONDITION_FAILED, null, new OptimisticLockingFailureException("changed"));
         }
 
         @GetMapping("/service-stage")

@@ -40,8 +40,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.Filter;
 import org.hibernate.annotations.FilterDef;
+import org.hibernate.annotations.OptimisticLockType;
+import org.hibernate.annotations.OptimisticLocking;
 import org.hibernate.annotations.ParamDef;
 import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
@@ -107,6 +110,13 @@ class Bank {
         @Transactional
         @Fenced
         public void fenced(Runnable work) {
+            work.run();
+        }
+
+        @DistributedLock(name = "account", refreshVersions = true)
+        @Transactional
+        @Fenced
+        public void withNewVersions(Runnable work) {
             work.run();
         }
 
@@ -229,6 +239,14 @@ class Bank {
     @Entity(name = "Tariff")
     @Cacheable
     static class Tariff {
+        @Id long id;
+        long cents;
+    }
+
+    @Entity(name = "Legacy")
+    @DynamicUpdate
+    @OptimisticLocking(type = OptimisticLockType.ALL)
+    static class Legacy {
         @Id long id;
         long cents;
     }

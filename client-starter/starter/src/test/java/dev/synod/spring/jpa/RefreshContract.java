@@ -12,6 +12,7 @@ import dev.synod.spring.jpa.Bank.Booking;
 import dev.synod.spring.jpa.Bank.Customer;
 import dev.synod.spring.jpa.Bank.Debit;
 import dev.synod.spring.jpa.Bank.DebitKey;
+import dev.synod.spring.jpa.Bank.Legacy;
 import dev.synod.spring.jpa.Bank.Period;
 import dev.synod.spring.jpa.Bank.Savings;
 import dev.synod.spring.jpa.Bank.Tariff;
@@ -20,6 +21,7 @@ import dev.synod.spring.jpa.Bank.Turnover;
 import dev.synod.spring.transaction.LocalLocks;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.LockModeType;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +37,7 @@ import javax.sql.DataSource;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.Version;
 import org.hibernate.boot.model.naming.PhysicalNamingStrategySnakeCaseImpl;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.mockito.Mockito;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -105,7 +109,7 @@ abstract class RefreshContract {
     @BeforeEach
     void open() {
         for (var table : ("synod_fence account_signers account_branches account_history booking card savings account"
-                + " debit customer turnover tariff").split(" ", -1)) {
+                + " debit customer turnover tariff legacy").split(" ", -1)) {
             other.update("delete from " + table);
         }
         other.update("insert into customer (id, name) values (1, 'Ada'), (2, 'Bob')");
@@ -145,6 +149,123 @@ abstract class RefreshContract {
         }
     }
 
+    /** 100 + 500 - 10 must not become 90. */
+    @Test
+    void whatWasComputedFromAnOldVersionIsRejectedAfterEachKindOfLock() {
+        List<Consumer<Runnable>> kinds = List.of(
+                teller::locked,
+                teller::fenced,
+                work -> teller.lockedOtherwise(() -> teller.locked(work)),
+                work -> with(locks.acquire("account", WAIT)::close, work));
+        for (var lock : kinds) {
+            for (var scope : List.<Consumer<Runnable>>of(this::inRequest, this::inTransaction)) {
+                other.update("update account set balance = 100");
+                assertThatThrownBy(() -> scope.accept(() -> {
+                    var account = account();
+                    long version = account.version;
+                    long rest = account.balance - 10;
+                    other.update("update account set balance = balance + 500, version = version + 1");
+                    lock.accept(() -> assertThat(List.of(account.balance, account.version))
+                            .containsExactly(600L, version));
+                    inTransaction(() -> account.balance = rest);
+                })).isInstanceOf(OptimisticLockingFailureException.class);
+                assertThat(balance()).isEqualTo(600);
+            }
+        }
+    }
+
+    @Test
+    void anEntityWithAnOldVersionCanBeReadButNotRemoved() {
+        inTransaction(() -> {
+            account();
+            raiseVersionElsewhere();
+            teller.locked(() -> entities.find(Account.class, 2L).balance = account().twice);
+        });
+        assertThat(other.queryForList("select balance from account order by id", Long.class)).containsExactly(1L, 2L);
+
+        assertThatThrownBy(() -> inTransaction(() -> {
+            account();
+            raiseVersionElsewhere();
+            teller.locked(() -> entities.remove(account()));
+        })).isInstanceOf(OptimisticLockingFailureException.class);
+    }
+
+    @Test
+    void aMethodThatAsksForNewVersionsGetsThemAlsoAfterOneThatDidNot() {
+        for (var before : List.<Consumer<Runnable>>of(teller::lockedOtherwise, teller::fenced)) {
+            inTransaction(() -> {
+                account();
+                raiseVersionElsewhere();
+                before.accept(() -> {});
+                teller.withNewVersions(() -> account().balance++);
+            });
+        }
+        assertThat(balance()).isEqualTo(4);
+    }
+
+    @Test
+    void anotherLockInsideSuchAMethodKeepsTheVersions() {
+        assertThatThrownBy(() -> teller.withNewVersions(() -> {
+            account();
+            raiseVersionElsewhere();
+            teller.lockedOtherwise(() -> account().balance = -1);
+        })).isInstanceOf(OptimisticLockingFailureException.class);
+    }
+
+    @Test
+    void anOptimisticLockKeepsItsVersionWhateverTheMethodAsksFor() {
+        for (var mode : List.of(LockModeType.OPTIMISTIC, LockModeType.OPTIMISTIC_FORCE_INCREMENT)) {
+            for (var lock : List.<Consumer<Runnable>>of(teller::locked, teller::withNewVersions)) {
+                assertThatThrownBy(() -> inTransaction(() -> {
+                    entities.find(Account.class, 1L, mode);
+                    raiseVersionElsewhere();
+                    lock.accept(() -> {});
+                })).isInstanceOf(OptimisticLockingFailureException.class);
+            }
+        }
+    }
+
+    @Test
+    void aRefreshForcesNoSecondIncrement() {
+        inTransaction(() -> {
+            entities.find(Account.class, 1L, LockModeType.OPTIMISTIC_FORCE_INCREMENT);
+            creditElsewhere();
+            teller.locked(() -> {});
+        });
+        assertThat(other.queryForList("select version from account where id = 1", Long.class)).containsExactly(1L);
+    }
+
+    @Test
+    void anEntityWhoseColumnsAreItsVersionIsAConflictUnlessTheMethodAsksForNewVersions() {
+        other.update("insert into legacy (id, cents) values (1, 0)");
+        Consumer<Consumer<Runnable>> credit = lock -> inTransaction(() -> {
+            var legacy = entities.find(Legacy.class, 1L);
+            other.update("update legacy set cents = cents + 1");
+            lock.accept(() -> legacy.cents++);
+        });
+        assertThatThrownBy(() -> credit.accept(teller::locked))
+                .isInstanceOf(OptimisticLockingFailureException.class)
+                .hasMessageContaining("refreshVersions = true");
+        credit.accept(teller::withNewVersions);
+        assertThat(other.queryForList("select cents from legacy", Long.class)).containsExactly(3L);
+    }
+
+    /** No later release exists, so this one is given its number. */
+    @Test
+    void aLaterHibernateIsRefusedIfItHasLoadedEntities() {
+        try (var version = Mockito.mockStatic(Version.class)) {
+            version.when(Version::getVersionString).thenReturn("8.0.0.Final");
+            teller.fenced(() -> account().balance++);
+            inRequest(() -> {
+                account();
+                assertThatThrownBy(() -> teller.locked(() -> {}))
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContainingAll("Hibernate 8.0.0.Final", "refresh = false");
+                teller.withoutData(() -> {});
+            });
+        }
+    }
+
     private void with(Runnable unlock, Runnable work) {
         try {
             inTransaction(work);
@@ -179,7 +300,7 @@ abstract class RefreshContract {
         inTransaction(() -> {
             account();
             teller.alone(() -> account().balance++);
-            teller.locked(() -> account().balance++);
+            teller.withNewVersions(() -> account().balance++);
         });
         assertThat(balance()).isEqualTo(2);
     }
@@ -541,7 +662,12 @@ abstract class RefreshContract {
         return other.queryForList("select balance from account where id = 1", Long.class).get(0);
     }
 
+    /** Leaves the version alone, as if the entity had none. */
     private void creditElsewhere() {
+        other.update("update account set balance = balance + 1 where id = 1");
+    }
+
+    private void raiseVersionElsewhere() {
         other.update("update account set balance = balance + 1, version = version + 1 where id = 1");
     }
 
