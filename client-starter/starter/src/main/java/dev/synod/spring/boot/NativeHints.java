@@ -14,6 +14,7 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Registers what a native image needs by name: the API's records, the SQL scripts, and the embedded cluster. */
 final class NativeHints implements RuntimeHintsRegistrar {
@@ -36,6 +37,7 @@ final class NativeHints implements RuntimeHintsRegistrar {
         hints.reflection()
                 .registerTypeIfPresent(loader, EmbeddedEngine.CLUSTER, MemberCategory.INVOKE_PUBLIC_METHODS);
         registerLookups(hints, loader);
+        registerPersistence(hints, loader);
     }
 
     /** What the starter finds by name, since it differs between Spring Boot 3.5 and 4. */
@@ -52,6 +54,29 @@ final class NativeHints implements RuntimeHintsRegistrar {
                 "org.springframework.kafka.listener.AbstractMessageListenerContainer")) {
             hints.reflection().registerTypeIfPresent(
                     loader, owner, type -> type.withField("recordInterceptor").withField("batchInterceptor"));
+        }
+    }
+
+    /** What a refresh reads and sets in Spring and Hibernate, and the managers that are asked for their DataSource. */
+    private static void registerPersistence(RuntimeHints hints, @Nullable ClassLoader loader) {
+        hints.reflection().registerTypeIfPresent(
+                loader,
+                "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
+                type -> type.withField("entityManagerInitializer"));
+        for (var kind : List.of("Bag", "List", "Set", "Map")) {
+            var name = "org.hibernate.collection.spi.Persistent" + kind;
+            if (ClassUtils.isPresent(name, loader)) { // its releases give the field of the elements different names
+                ReflectionUtils.doWithLocalFields(
+                        ClassUtils.resolveClassName(name, loader), hints.reflection()::registerField);
+            }
+        }
+        for (var manager : List.of(
+                "jdbc.datasource.DataSourceTransactionManager",
+                "orm.jpa.JpaTransactionManager",
+                "orm.jpa.hibernate.HibernateTransactionManager",
+                "orm.hibernate5.HibernateTransactionManager")) {
+            hints.reflection().registerTypeIfPresent(
+                    loader, "org.springframework." + manager, MemberCategory.INVOKE_PUBLIC_METHODS);
         }
     }
 

@@ -9,22 +9,35 @@ import dev.synod.spring.CausalListener;
 import dev.synod.spring.LeaderOnly;
 import dev.synod.spring.Otherwise;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.hibernate.collection.spi.PersistentBag;
+import org.hibernate.collection.spi.PersistentList;
+import org.hibernate.collection.spi.PersistentMap;
+import org.hibernate.collection.spi.PersistentSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.hint.FieldHint;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeHint;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.AbstractEntityManagerFactoryBean;
+import org.springframework.orm.jpa.JpaTransactionManager;
 
 /** Does an application's native image keep what is only found by reflection? Asked of what its build would be told. */
 class NativeHintsTest {
@@ -83,6 +96,35 @@ class NativeHintsTest {
     @Test
     void aFallbackIsFound() throws ReflectiveOperationException {
         assertThat(HINTS).matches(reflection().onMethodInvocation(Work.class.getDeclaredMethod("other")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {PersistentBag.class, PersistentList.class, PersistentSet.class, PersistentMap.class})
+    void aRefreshFindsTheElementsOfACollection(Class<?> type) {
+        assertThat(Stream.of(type.getDeclaredFields())
+                        .filter(field -> Collection.class.isAssignableFrom(field.getType())
+                                || Map.class.isAssignableFrom(field.getType()))
+                        .map(Field::getName))
+                .isNotEmpty()
+                .isSubsetOf(hintedFields(type));
+    }
+
+    @Test
+    void theInitializerOfEntityManagersIsFound() {
+        assertThat(hintedFields(AbstractEntityManagerFactoryBean.class)).contains("entityManagerInitializer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {JdbcTransactionManager.class, JpaTransactionManager.class})
+    void aTransactionManagerTellsItsDatabase(Class<?> type) throws ReflectiveOperationException {
+        assertThat(HINTS).matches(reflection().onMethodInvocation(type.getMethod("getDataSource")));
+    }
+
+    private static List<String> hintedFields(Class<?> type) {
+        return Stream.ofNullable(HINTS.reflection().getTypeHint(type))
+                .flatMap(TypeHint::fields)
+                .map(FieldHint::getName)
+                .toList();
     }
 
     private static List<String> files(Path folder, String ending) throws IOException {
