@@ -123,6 +123,9 @@ public final class EntityManagers {
         // As properties: Hibernate's find ignores setCacheRetrieveMode.
         entities.setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
         entities.setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.REFRESH);
+        if (HAS_HIBERNATE) {
+            MultiLoadListener.addTo(entities);
+        }
     }
 
     /** Hibernate's own session behind Spring's proxy. No signature names its type, since Hibernate may be absent. */

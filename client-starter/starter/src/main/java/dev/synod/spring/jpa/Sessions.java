@@ -2,6 +2,8 @@ package dev.synod.spring.jpa;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
@@ -41,19 +43,26 @@ record Sessions(SessionImplementor first, SessionImplementor second) {
         return columns;
     }
 
-    /** Whether the database would store the first value as the second. It rounds times and decimals. */
+    /**
+     * Whether the database may have stored the first value as the second. It rounds times and decimals. And each read
+     * gives another {@code Blob} or {@code Clob}, whose content may be too large to compare.
+     */
     boolean isStoredAs(@Nullable Object written, @Nullable Object stored, Type type) {
         var before = columns(written, type);
         var after = columns(stored, type);
         for (int i = 0; i < before.size(); i++) {
-            boolean isRounded = before.get(i) instanceof Column exact
+            boolean mayBeSame = before.get(i) instanceof Column exact
                     && after.get(i) instanceof Column column
-                    && isRounded(exact.value(), column.value());
-            if (!isRounded && !Objects.equals(before.get(i), after.get(i))) {
+                    && (isRounded(exact.value(), column.value()) || isLargeObject(column.value()));
+            if (!mayBeSame && !Objects.equals(before.get(i), after.get(i))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean isLargeObject(Object value) {
+        return value instanceof Blob || value instanceof Clob;
     }
 
     private static boolean isRounded(Object written, Object stored) {

@@ -24,6 +24,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
+import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
@@ -32,6 +33,8 @@ import jakarta.persistence.OrderColumn;
 import jakarta.persistence.PostLoad;
 import jakarta.persistence.Version;
 import java.math.BigDecimal;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -249,6 +252,14 @@ class Bank {
     static class Legacy {
         @Id long id;
         long cents;
+    }
+
+    @Entity(name = "Scan")
+    static class Scan {
+        @Id long id;
+        String title;
+        @Lob Blob image;
+        @Lob Clob words;
     }
 
     record DebitKey(long customer, long serial) {}

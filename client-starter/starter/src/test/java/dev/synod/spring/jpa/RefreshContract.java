@@ -15,6 +15,7 @@ import dev.synod.spring.jpa.Bank.DebitKey;
 import dev.synod.spring.jpa.Bank.Legacy;
 import dev.synod.spring.jpa.Bank.Period;
 import dev.synod.spring.jpa.Bank.Savings;
+import dev.synod.spring.jpa.Bank.Scan;
 import dev.synod.spring.jpa.Bank.Tariff;
 import dev.synod.spring.jpa.Bank.Teller;
 import dev.synod.spring.jpa.Bank.Turnover;
@@ -23,6 +24,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.LockModeType;
 import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
+import javax.sql.rowset.serial.SerialBlob;
+import javax.sql.rowset.serial.SerialClob;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -109,7 +113,7 @@ abstract class RefreshContract {
     @BeforeEach
     void open() {
         for (var table : ("synod_fence account_signers account_branches account_history booking card savings account"
-                + " debit customer turnover tariff legacy").split(" ", -1)) {
+                + " debit customer turnover tariff legacy scan").split(" ", -1)) {
             other.update("delete from " + table);
         }
         other.update("insert into customer (id, name) values (1, 'Ada'), (2, 'Bob')");
@@ -474,6 +478,27 @@ abstract class RefreshContract {
     }
 
     @Test
+    void aLargeObjectIsNoConflictAndIsNotWrittenBack() throws SQLException {
+        var first = new Scan();
+        first.image = new SerialBlob(new byte[1]);
+        first.words = new SerialClob("old".toCharArray());
+        var larger = new SerialBlob(new byte[2]);
+        inTransaction(() -> entities.persist(first));
+
+        inTransaction(() -> {
+            var scan = entities.find(Scan.class, first.id);
+            scan.title = "mine";
+            teller.alone(() -> entities.find(Scan.class, first.id).image = larger);
+            teller.locked(() -> {});
+        });
+
+        inTransaction(() -> assertThat(entities.find(Scan.class, first.id)).satisfies(scan -> {
+            assertThat(scan.title).isEqualTo("mine");
+            assertThat(scan.image.length()).isEqualTo(2);
+        }));
+    }
+
+    @Test
     void unflushedChangesToWhatHasChangedTooFailTheCallBeforeItBegins() {
         List<Consumer<Account>> changes = List.of(
                 account -> account.balance = -1,
@@ -524,7 +549,10 @@ abstract class RefreshContract {
             assertThat(cachedQuery()).isEqualTo(7);
             assertThat(entities.find(Tariff.class, 1L).cents).isEqualTo(7);
         };
+        Runnable loadsSeven = () -> assertThat(tariffsByIds()).extracting(tariff -> tariff.cents).containsOnly(7L);
         List<Runnable> calls = List.of(
+                () -> teller.locked(loadsSeven),
+                () -> inRequest(() -> teller.locked(loadsSeven)),
                 () -> teller.locked(readsSeven),
                 () -> teller.lockedOtherwise(readsSeven),
                 () -> inRequest(() -> teller.locked(readsSeven)));
@@ -537,6 +565,11 @@ abstract class RefreshContract {
             assertThat(List.of(entities.find(Tariff.class, 1L).cents, cachedQuery())).containsOnly(0L);
             call.run();
         }
+    }
+
+    @SuppressWarnings("removal") // applications still call it
+    private List<Tariff> tariffsByIds() {
+        return entities.unwrap(Session.class).byMultipleIds(Tariff.class).multiLoad(List.of(1L));
     }
 
     private long cachedQuery() {
