@@ -68,9 +68,8 @@ public @interface DistributedLock {
     /**
      * Name of the lock. May contain placeholders, beans and SpEL over the parameters: {@code payout-#{#account}}.
      *
-     * <p>The parameters may have any characters: if the result is not a valid name, its end is replaced by a digest. An
-     * expression without a parameter is evaluated only once, at start-up. So pass the current tenant or date as a
-     * parameter; otherwise instances that start at different times may use different locks.
+     * <p>The parameters may have any characters: if the result is not a valid name, its end is replaced by a digest.
+     * Expressions are evaluated at each call, in the caller's thread, so a bean may give the current tenant or date.
      */
     @AliasFor("value")
     String name() default "";

@@ -173,14 +173,7 @@ public final class AnnotationTexts {
      * @throws MisusedAnnotationException as {@link #name}, and if it uses a parameter
      */
     public String constantName(String text, Method method) {
-        var name = name(text, method);
-        if (!name.isConstant()) {
-            throw new MisusedAnnotationException(
-                    method,
-                    "has the name '" + name + "', which uses a parameter, but the name is needed before any call",
-                    "Use settings and beans in the name, such as ${region} or #{@region.name}, but no parameters.");
-        }
-        return name.of(new Object[method.getParameterCount()]);
+        return name(text, method).atStart();
     }
 
     /**
@@ -222,6 +215,10 @@ public final class AnnotationTexts {
     private String placeholders(String text) {
         var resolved = beans.resolveEmbeddedValue(text);
         return resolved == null ? "" : resolved;
+    }
+
+    boolean hasBean(String name) {
+        return beans.containsBean(name);
     }
 
     /** A context with the same beans, settings and types as in Spring's own annotations; variables can be added. */

@@ -64,7 +64,7 @@ public record LeaseInvocation(
 
     private @Nullable Object call(MethodInvocation invocation, OuterLeases before) throws Throwable {
         if (end.returned() == ReturnKind.PUBLISHER) {
-            return ReactorCalls.call(this, invocation, before);
+            return ReactorCalls.call(from(source.forCall(invocation.getArguments())), invocation, before);
         }
         var lease = source.enter(invocation.getArguments());
         if (lease.isPresent()) {

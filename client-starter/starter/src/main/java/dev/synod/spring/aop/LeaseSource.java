@@ -14,6 +14,11 @@ public interface LeaseSource {
      */
     Optional<? extends Lease> enter(@Nullable Object[] arguments);
 
+    /** The source for one call that will {@link #enter} in another thread. Called in the caller's. */
+    default LeaseSource forCall(@Nullable Object[] arguments) {
+        return this;
+    }
+
     /** Calls the next annotation or the method itself, under this lease. */
     default @Nullable Object proceed(Lease lease, MethodInvocation invocation) throws Throwable {
         return invocation.proceed();

@@ -3,14 +3,13 @@ package dev.synod.spring.aop;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
@@ -23,14 +22,15 @@ import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.common.LiteralExpression;
 import org.springframework.expression.common.TemplateParserContext;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /**
  * A name with SpEL over a method's parameters, such as {@code payout-#{#account}}. Parameters are available by name, or
- * as {@code #p0}, {@code #p1}. Expressions without parameters are evaluated once. What is written in the name must be
- * valid; what an expression gives may be any text: see {@link KeyNames}.
+ * as {@code #p0}, {@code #p1}. What is written in the name must be valid; what an expression gives may be any text: see
+ * {@link KeyNames}.
  */
 public final class NameTemplate {
 
@@ -46,14 +46,21 @@ public final class NameTemplate {
     private final AnnotationTexts texts;
     private final Optional<String> constant;
 
-    private NameTemplate(Method method, Form form, List<Expression> written, AnnotationTexts texts) {
+    /** The expressions that use neither a parameter nor the result. */
+    private final Set<Expression> withoutVariables;
+
+    private NameTemplate(Method method, Form form, List<Expression> parts, AnnotationTexts texts) {
         this.method = method;
         this.form = form;
         this.texts = texts;
+        this.parts = parts;
         parameters = parameters(method);
-        parts = written.stream().map(this::evaluatedNow).toList();
+        parts.forEach(this::requireKnownNames);
+        withoutVariables = parts.stream()
+                .filter(part -> !(part instanceof LiteralExpression) && variables(part).isEmpty())
+                .collect(Collectors.toSet());
         constant = parts.stream().allMatch(LiteralExpression.class::isInstance)
-                ? Optional.of(written.equals(parts) ? joined(this::literal) : named(joined(this::literal)))
+                ? Optional.of(joined(this::literal))
                 : Optional.empty();
     }
 
@@ -120,25 +127,61 @@ public final class NameTemplate {
      * @throws IllegalArgumentException if an expression is null, or has no text that is the same in each process
      */
     public String of(@Nullable Object[] arguments) {
-        return constant.orElseGet(() -> in(context(arguments)));
-    }
-
-    /** The text for these arguments and this result. */
-    public String of(@Nullable Object[] arguments, Object result) {
         return constant.orElseGet(() -> {
             var context = context(arguments);
-            context.setVariable(RESULT, result);
-            return in(context);
+            return named(joined(part -> text(part, context)));
         });
     }
 
-    /** Whether the name is the same for each call. */
+    /**
+     * Gives the text for each result of a call that begins. A result may come in a thread that does not know the
+     * caller's tenant, so the expressions without variables are evaluated now.
+     *
+     * @throws IllegalArgumentException as {@link #of(Object[])}, and so does the function
+     */
+    public Function<Object, String> ofResults(@Nullable Object[] arguments) {
+        var known = withoutVariables.stream()
+                .collect(Collectors.toMap(part -> part, part -> value(part, texts.context())));
+        return result -> constant.orElseGet(() -> {
+            var context = context(arguments);
+            context.setVariable(RESULT, result);
+            return named(joined(part -> known.containsKey(part) ? known.get(part) : text(part, context)));
+        });
+    }
+
+    /**
+     * The name of what exists before any call, such as an election.
+     *
+     * @throws MisusedAnnotationException if it uses a parameter, or has no value
+     */
+    String atStart() {
+        if (parts.stream().anyMatch(part -> !variables(part).isEmpty())) {
+            throw new MisusedAnnotationException(
+                    method,
+                    "has the name '" + this + "', which uses a parameter, but the name is needed before any call",
+                    "Use settings and beans in the name, such as ${region} or #{@region.name}, but no parameters.");
+        }
+        try {
+            return of(new Object[0]);
+        } catch (IllegalArgumentException | EvaluationException | BeansException e) {
+            throw withoutValue(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private MisusedAnnotationException withoutValue(String reason) {
+        return new MisusedAnnotationException(
+                method,
+                "has the name '" + this + "', which has no value: " + reason,
+                "Correct the expression, or the bean or setting that it reads.");
+    }
+
+    /** Whether the name has no expression. */
     public boolean isConstant() {
         return constant.isPresent();
     }
 
-    private String in(EvaluationContext context) {
-        return named(joined(part -> part instanceof LiteralExpression ? literal(part) : value(part, context)));
+    private String text(Expression part, EvaluationContext context) {
+        return part instanceof LiteralExpression ? literal(part) : value(part, context);
     }
 
     /** In a key, half of a surrogate pair becomes a question mark. An embedded cluster would refuse the event. */
@@ -165,24 +208,14 @@ public final class NameTemplate {
         }
     }
 
-    /** Evaluates a part that does not depend on the call, and checks the variables of the others. */
-    private Expression evaluatedNow(Expression part) {
-        if (part instanceof LiteralExpression) {
-            return part;
-        }
-        var variables = variables(part);
-        variables.forEach(variable -> requireKnown(variable, part));
-        if (!variables.isEmpty()) {
-            return part;
-        }
-        try {
-            return new LiteralExpression(value(part, texts.context()));
-        } catch (IllegalArgumentException | EvaluationException | BeansException e) {
-            throw new MisusedAnnotationException(
-                    method,
-                    "has #{" + part.getExpressionString() + "} in a name, which has no value: " + e.getMessage(),
-                    "Correct the expression, or the bean or setting that it reads.");
-        }
+    /** Evaluates nothing: a bean may have a value only during a call. */
+    private void requireKnownNames(Expression part) {
+        variables(part).forEach(variable -> requireKnown(variable, part));
+        nodes(part).forEach(node -> {
+            if (node instanceof BeanReference bean && !texts.hasBean(bean.getName())) {
+                throw withoutValue("no bean is named '" + bean.getName() + "'");
+            }
+        });
     }
 
     private void requireKnown(String variable, Expression part) {
@@ -225,22 +258,21 @@ public final class NameTemplate {
         }
     }
 
-    private static Set<String> variables(Expression part) {
-        var names = new HashSet<String>();
-        var unread = new ArrayList<SpelNode>();
-        if (part instanceof SpelExpression spel) {
-            unread.add(spel.getAST());
-        }
-        while (!unread.isEmpty()) {
-            var node = unread.remove(unread.size() - 1);
-            if (node instanceof VariableReference variable && !List.of("#this", "#root").contains(node.toStringAST())) {
-                names.add(variable.toStringAST().substring(1));
-            }
-            for (int child = 0; child < node.getChildCount(); child++) {
-                unread.add(node.getChild(child));
-            }
-        }
-        return names;
+    private static List<String> variables(Expression part) {
+        return nodes(part)
+                .filter(VariableReference.class::isInstance)
+                .map(variable -> variable.toStringAST().substring(1))
+                .filter(name -> !name.equals("this") && !name.equals("root"))
+                .toList();
+    }
+
+    private static Stream<SpelNode> nodes(Expression part) {
+        return part instanceof SpelExpression spel ? withDescendants(spel.getAST()) : Stream.empty();
+    }
+
+    private static Stream<SpelNode> withDescendants(SpelNode node) {
+        var children = IntStream.range(0, node.getChildCount()).mapToObj(node::getChild);
+        return Stream.concat(Stream.of(node), children.flatMap(NameTemplate::withDescendants));
     }
 
     private static boolean isPosition(String variable, Method method) {
@@ -257,7 +289,7 @@ public final class NameTemplate {
         return names == null ? List.of() : Stream.of(names).map(String::valueOf).toList();
     }
 
-    /** The name as written, with the values that are the same for each call. */
+    /** The name as written, with the values of its placeholders. */
     @Override
     public String toString() {
         return joined(part -> part instanceof LiteralExpression ? literal(part)

@@ -7,6 +7,7 @@ import dev.synod.client.Events.Publication;
 import dev.synod.spring.aop.NameTemplate;
 import dev.synod.spring.transaction.TransactionEnd;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ record ResultPublisher(
      * @throws IllegalArgumentException if they produce no valid topic
      */
     Call begin(@Nullable Object[] arguments) {
-        return new Call(this, topic.of(arguments), arguments.clone());
+        return new Call(this, topic.of(arguments), key.map(template -> template.ofResults(arguments.clone())));
     }
 
     /** One call of the method. */
@@ -38,12 +39,12 @@ record ResultPublisher(
 
         private final ResultPublisher how;
         private final String topic;
-        private final @Nullable Object[] arguments;
+        private final Optional<Function<Object, String>> keys;
 
-        private Call(ResultPublisher how, String topic, @Nullable Object[] arguments) {
+        private Call(ResultPublisher how, String topic, Optional<Function<Object, String>> keys) {
             this.how = how;
             this.topic = topic;
-            this.arguments = arguments;
+            this.keys = keys;
         }
 
         /** Publishes the result, after the commit if there is a transaction. Ignores null and empty Optionals. */
@@ -57,7 +58,7 @@ record ResultPublisher(
             if (value == null) {
                 return Optional.empty();
             }
-            var key = how.key().map(template -> template.of(arguments, value)).filter(text -> !text.isEmpty());
+            var key = keys.map(ofResult -> ofResult.apply(value)).filter(text -> !text.isEmpty());
             return Optional.of(new Publication(how.type(), key, value));
         }
 

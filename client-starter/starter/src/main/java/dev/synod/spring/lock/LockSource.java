@@ -17,13 +17,14 @@ import dev.synod.spring.transaction.TransactionalLocks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Acquires a lock for each call; its name may depend on the arguments. */
 public final class LockSource implements LeaseSource {
 
-    private final NameTemplate name;
+    private final Function<@Nullable Object[], String> name;
     private final LockOptions options;
     private final Duration wait;
     private final Handling handling;
@@ -32,13 +33,23 @@ public final class LockSource implements LeaseSource {
     private final Executor threads;
 
     LockSource(NameTemplate name, LockOptions options, Duration wait, Handling handling, Context context) {
-        this.name = name;
+        this.name = name::of;
         this.options = options;
         this.wait = wait;
         this.handling = handling;
         locks = () -> context.locks().get().writtenAs(name.toString());
         running = context.running();
         threads = context.threads();
+    }
+
+    private LockSource(LockSource like, Supplier<String> name) {
+        this.name = arguments -> name.get();
+        options = like.options;
+        wait = like.wait;
+        handling = like.handling;
+        locks = like.locks;
+        running = like.running;
+        threads = like.threads;
     }
 
     /**
@@ -52,9 +63,22 @@ public final class LockSource implements LeaseSource {
     public record Context(
             Supplier<TransactionalLocks> locks, RunningCalls running, AnnotationTexts texts, Executor threads) {}
 
+    /** A bean in the name may know the tenant only in the caller's thread. A failure still goes to the subscriber. */
+    @Override
+    public LeaseSource forCall(@Nullable Object[] arguments) {
+        try {
+            var lock = name.apply(arguments);
+            return new LockSource(this, () -> lock);
+        } catch (RuntimeException nameless) {
+            return new LockSource(this, () -> {
+                throw nameless;
+            });
+        }
+    }
+
     @Override
     public Optional<? extends Lease> enter(@Nullable Object[] arguments) {
-        var lock = name.of(arguments);
+        var lock = name.apply(arguments);
         running.begin();
         Optional<LockUse> held = Optional.empty();
         try {
@@ -96,11 +120,11 @@ public final class LockSource implements LeaseSource {
     public RuntimeException refusal(@Nullable Object[] arguments) {
         return options.mode() == Mode.PERMIT
                 ? new LockUnavailableException(
-                        name.of(arguments),
+                        name.apply(arguments),
                         wait,
                         "all " + options.permits()
                                 + " permits are in use, or others use it with another number or mode")
-                : locks.get().unavailable(name.of(arguments), wait);
+                : locks.get().unavailable(name.apply(arguments), wait);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import org.springframework.boot.test.context.assertj.AssertableApplicationContex
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Mono;
 
 /** Do texts in annotations mean what they mean in Spring's, and may they contain whatever the business has? */
 class NamesInAnnotationsTest {
@@ -80,6 +82,42 @@ class NamesInAnnotationsTest {
                         "acquired import-7",
                         "acquired day-2026-12-21",
                         "acquired alias");
+    }
+
+    /** At the start, the bean knows no tenant. */
+    @Test
+    void aBeanIsAskedAtEachCallInTheThreadOfTheCaller() {
+        runner.withBean("tenant", Tenant.class).withBean(OfTenant.class).run(context -> {
+            var tenant = context.getBean(Tenant.class);
+            var shop = context.getBean(OfTenant.class);
+            for (var id : List.of("north", "south")) {
+                tenant.current.set(id);
+                shop.close();
+                shop.closeLater(7).block();
+                shop.place("a");
+                var result = new CompletableFuture<String>();
+                var placed = shop.placeLater(result);
+                tenant.current.remove();
+                result.complete("b");
+                placed.join();
+            }
+        });
+        assertThat(acquired()).containsExactly("close-north", "close-north-7", "close-south", "close-south-7");
+        assertThat(published.events).containsExactly(
+                "orders-north place north/a",
+                "orders-north placeLater north/b",
+                "orders-south place south/a",
+                "orders-south placeLater south/b");
+    }
+
+    @Test
+    void aCallForWhichABeanHasNoValueFails() {
+        runner.withBean("tenant", Tenant.class).withBean(OfTenant.class).run(context -> {
+            var shop = context.getBean(OfTenant.class);
+            assertThatThrownBy(shop::close).hasMessageContaining("#{@tenant.id()} is null");
+            assertThatThrownBy(shop.closeLater(7)::block).hasMessageContaining("is null");
+        });
+        assertThat(acquired()).isEmpty();
     }
 
     @Test
@@ -317,6 +355,35 @@ class NamesInAnnotationsTest {
 
         @DistributedLock("alias")
         public void alias() {}
+    }
+
+    public static class Tenant {
+        @SuppressWarnings("ThreadLocalUsage") // each test has its own
+        final ThreadLocal<String> current = new ThreadLocal<>();
+
+        public @Nullable String id() {
+            return current.get();
+        }
+    }
+
+    static class OfTenant {
+        @DistributedLock("close-#{@tenant.id()}")
+        public void close() {}
+
+        @DistributedLock("close-#{@tenant.id()}-#{#day}")
+        public Mono<String> closeLater(int day) {
+            return Mono.just("closed");
+        }
+
+        @CausalEvent(topic = "orders-#{@tenant.id()}", key = "#{@tenant.id()}/#{#result}")
+        public String place(String id) {
+            return id;
+        }
+
+        @CausalEvent(topic = "orders-#{@tenant.id()}", key = "#{@tenant.id()}/#{#result}")
+        public CompletableFuture<String> placeLater(CompletableFuture<String> id) {
+            return id;
+        }
     }
 
     static class Timed {
