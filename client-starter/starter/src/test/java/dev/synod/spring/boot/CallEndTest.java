@@ -237,11 +237,15 @@ class CallEndTest {
     private void with(Trial trial) {
         application(cluster, published).run(context -> {
             var advice = context.getBean(SynodAdvisors.class);
-            advice.elections().of("import").serve(() -> true, () -> {}); // as if Spring had scheduled the methods
-            advice.elections().begin();
-            cluster.candidacyIn("import").grant();
+            lead(advice, cluster);
             trial.run(context.getBean(Importer.class), advice);
         });
+    }
+
+    static void lead(SynodAdvisors advice, FakeCluster cluster) {
+        advice.elections().of("import").serve(() -> true, () -> {}); // as if Spring had scheduled the methods
+        advice.elections().begin();
+        cluster.candidacyIn("import").grant();
     }
 
     private record Told(List<Object> published) implements Events {

@@ -92,8 +92,7 @@ class CallsInTransactionsTest {
                         TransactionAutoConfiguration.class))
                 .run(context -> {
                     var advice = context.getBean(SynodAdvisors.class);
-                    advice.elections().begin();
-                    cluster.candidacyIn("import").grant();
+                    CallEndTest.lead(advice, cluster);
                     trial.run(
                             context.getBean(CallEndTest.Importer.class),
                             advice,
