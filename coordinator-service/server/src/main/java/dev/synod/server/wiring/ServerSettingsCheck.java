@@ -33,6 +33,7 @@ final class ServerSettingsCheck {
                 .toList();
         var names = new SettingNames("synod", types, sources.stream().map(ServerSettingsCheck::written).toList());
         try {
+            sources.forEach(ServerSettingsCheck::refuseWithoutNames);
             names.refuseUnknown();
             sources.forEach(source -> refuseShortened(source, names));
             var tidied = SettingValues.tidied(
@@ -50,6 +51,15 @@ final class ServerSettingsCheck {
             values.put(name, source.getProperty(name) instanceof String text ? text : "-");
         }
         return new SettingNames.Source(values, source instanceof SystemEnvironmentPropertySource);
+    }
+
+    /** Spring gives the name {@code document} to a file of YAML that is one text, as lines with = are, or a list. */
+    private static void refuseWithoutNames(EnumerablePropertySource<?> source) {
+        if (source instanceof OriginTrackedMapPropertySource
+                && Stream.of(source.getPropertyNames()).anyMatch(name -> name.matches("document(\\[.*)?"))) {
+            throw new InvalidServerSettingException("YAML finds no setting in this file: " + source.getName()
+                    + ". Write each as 'name: value', or end the file's name in .properties for 'name=value'");
+        }
     }
 
     /**

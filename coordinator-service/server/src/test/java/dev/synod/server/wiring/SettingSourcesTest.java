@@ -179,6 +179,24 @@ class SettingSourcesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "synod.security.callers=c.yaml",
+                "# the first node\nsynod.node.id = 1\nserver.port=7000\n",
+                "server.port=7000",
+                "synod.security.callers:c.yaml",
+                "- synod.security.callers: c.yaml",
+                "synod.node.id: 1\n---\nsynod.security.callers=c.yaml"
+            })
+    void aFileThatYamlReadsAsOneTextOrAListIsRefused(String yaml) throws IOException {
+        var environment = yaml(yaml);
+
+        assertThatThrownBy(() -> read(environment))
+                .isInstanceOf(InvalidServerSettingException.class)
+                .hasMessageContainingAll("settings.yaml", "'name: value'", ".properties");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "\n  - 1=a:7172\n  - 2=b:7172\n  - 3=c_1:7172",
                 " '1=a:7172, 2=b:7172, 3=c_1:7172, '",
                 " >\n  1=a:7172,\n  2=b:7172,\n  3=c_1:7172\n"
